@@ -36,8 +36,6 @@ function(statushive_library dir)
   target_sources(${target} PRIVATE ${arg_SOURCES})
 
   set_target_properties(${target} PROPERTIES UNITY_BUILD ${STATUSHIVE_UNITY} UNITY_BUILD_BATCH_SIZE 16)
-  # GCC takes a type of an unnamed namespace for one of a header when its source is included.
-  target_compile_options(${target} PRIVATE $<$<COMPILE_LANGUAGE:CXX>:-Wno-subobject-linkage>)
   list(TRANSFORM arg_APART PREPEND ${CMAKE_SOURCE_DIR}/${dir}/)
   set_source_files_properties(${arg_APART} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 

@@ -16,7 +16,9 @@ if(MOLD_PROGRAM)
   target_link_options(statushive_flags INTERFACE -fuse-ld=mold)
 endif()
 if(CCACHE_PROGRAM)
-  target_compile_options(statushive_flags INTERFACE $<$<COMPILE_LANGUAGE:CXX>:-fpch-preprocess>)
+  # What ccache asks for with precompiled headers (its manual, "Precompiled headers").
+  target_compile_options(statushive_flags INTERFACE $<$<COMPILE_LANG_AND_ID:CXX,GNU>:-fpch-preprocess>
+                                                    "$<$<COMPILE_LANG_AND_ID:CXX,Clang>:SHELL:-Xclang -fno-pch-timestamp>")
 endif()
 if(STATUSHIVE_SANITIZE)
   # -fno-sanitize=null: CAF 0.17 forms null references when it spawns a functor without arguments.
@@ -24,11 +26,12 @@ if(STATUSHIVE_SANITIZE)
       -fno-omit-frame-pointer)
   target_compile_options(statushive_flags INTERFACE ${sanitizers})
   target_link_options(statushive_flags INTERFACE ${sanitizers})
-  # What only calls what is tested: half the time to compile, and the tested libraries keep all checks.
-  set(of_tests $<BOOL:$<TARGET_PROPERTY:STATUSHIVE_TEST_SOURCES>>)
-  target_compile_options(statushive_flags INTERFACE $<${of_tests}:-Og> $<${of_tests}:-fno-sanitize=undefined>)
+  # What only calls what is tested: less to compile, and the tested libraries keep all checks.
+  target_compile_options(statushive_flags INTERFACE $<$<BOOL:$<TARGET_PROPERTY:STATUSHIVE_TEST_SOURCES>>:-fno-sanitize=undefined>)
 endif()
 
 add_library(statushive_warnings INTERFACE)
+# GCC takes a type of an unnamed namespace for one of a header when its source is included, as many at a time are.
 target_compile_options(statushive_warnings INTERFACE -Wall -Wextra -Wpedantic -Wshadow -Wconversion
+                       $<$<COMPILE_LANG_AND_ID:CXX,GNU>:-Wno-subobject-linkage>
                        $<$<BOOL:${STATUSHIVE_WERROR}>:-Werror>)

@@ -30,8 +30,6 @@ function(statushive_program name)
   list(TRANSFORM arg_SUITES APPEND _test.cpp)
   add_executable(${target} ${arg_SUITES} ${arg_SOURCES})
   target_link_libraries(${target} PRIVATE statushive_warnings tests_main tests_support ${arg_LINK})
-  # GCC takes a type of an unnamed namespace for one of a header when its source is included.
-  target_compile_options(${target} PRIVATE -Wno-subobject-linkage)
   set_target_properties(${target} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests
                                              STATUSHIVE_TEST_SOURCES ON
                                              UNITY_BUILD ${STATUSHIVE_UNITY}

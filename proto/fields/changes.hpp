@@ -63,7 +63,7 @@ class changes {
     for (size_t i = 0; i < rows.size(); ++i) {
       if (rows[i].in(&values_) == &(values_.*member)) return uint64_t{1} << i;
     }
-    assert(!"a member without a row");
+    assert(false && "a member without a row");
     return 0;
   }
 

@@ -48,7 +48,7 @@ void show_value(json_writer& to, const member_type& type, const void* member, bo
       show_members(to, type.rows(), member);
       return to.close_object();
     case member_kind::changes:
-    case member_kind::one_of: assert(!"changes and alternatives are never shown");
+    case member_kind::one_of: assert(false && "changes and alternatives are never shown");
   }
 }
 

@@ -110,7 +110,7 @@ class resource {
         if (row.about.name == name) return one.take_row(into, row, value);
       }
     }
-    assert(!"a field without a row");
+    assert(false && "a field without a row");
   }
 
   std::span<const entry> entries_;

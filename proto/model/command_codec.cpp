@@ -53,7 +53,6 @@ struct stored_result {
   std::chrono::seconds retry_after{};
 
   static const record& rows();
-  friend bool operator==(const stored_result&, const stored_result&) = default;
 };
 
 const record& stored_result::rows() {

@@ -35,7 +35,7 @@ result<uuid_bytes> parse_uuid(std::string_view text) {
     const auto digit = hex_digits.find(text[i]);
     if (digit == std::string_view::npos) return bad;
     auto& byte = bytes[nibble / 2];
-    byte = static_cast<uint8_t>(byte << 4 | digit);
+    byte = static_cast<uint8_t>(static_cast<size_t>(byte) << 4 | digit);
     ++nibble;
   }
   return bytes;

@@ -6,7 +6,7 @@ statushive_library(
 
 # <regex> of GCC 12 trips this warning when the sanitizers are on.
 set_source_files_properties(exposition_lines.cpp TARGET_DIRECTORY tests_support
-                            PROPERTIES COMPILE_OPTIONS -Wno-maybe-uninitialized)
+                            PROPERTIES COMPILE_OPTIONS $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
 
 add_library(tests_flags INTERFACE)
 target_link_libraries(tests_flags INTERFACE Boost::unit_test_framework)
