@@ -8,8 +8,15 @@
 #include <cstdint>
 #include <cstdio>
 
+#ifdef __clang__
+#pragma clang diagnostic push
+#pragma clang diagnostic ignored "-Wkeyword-macro"
+#endif
 #define static_assert(...)
 extern "C" {
 #include <raft.h>
 }
 #undef static_assert
+#ifdef __clang__
+#pragma clang diagnostic pop
+#endif

@@ -112,7 +112,7 @@ void day_copier::begin_next(moment now) {
   if (running_) return;
   auto& from = copies_.empty() ? comparisons_ : copies_;
   if (from.empty()) return;
-  running_.emplace();
+  running_ = run{};
   running_->what = from.front();
   from.pop_front();
   const auto& what = running_->what;
