@@ -128,11 +128,11 @@ class control_history_gateway::state {
       return answer(measured_window(*history, number, window, span, *changes));
     }
     read_later(reading_thread(services_, is_here), who.account, std::move(answer),
-               [this, history = history, number, window, span]() -> result<window_statistics> {
+               [this, from = about->from, number, window, span]() -> result<window_statistics> {
                  const auto all = transitions_of(services_.control.view(), number,
                                                  storage::transitions_per_monitor_max);
                  if (!all) return all.failure();
-                 return measured_window(*history, number, window, span, *all);
+                 return measured_window(*from.history, number, window, span, *all);
                });
   }
 

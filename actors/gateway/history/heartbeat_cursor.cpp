@@ -7,13 +7,13 @@
 namespace statushive {
 namespace {
 
-constexpr char version = 1;
+constexpr char cursor_version = 1;
 constexpr size_t bytes_of_slot = 8;
 
 }  // namespace
 
 std::string cursor_after(timestamp last_slot) {
-  std::string bytes(1, version);
+  std::string bytes(1, cursor_version);
   const auto ms = static_cast<uint64_t>(to_ms(last_slot));
   for (size_t i = bytes_of_slot; i-- > 0;)
     bytes += static_cast<char>(ms >> (8 * i));
@@ -22,7 +22,7 @@ std::string cursor_after(timestamp last_slot) {
 
 std::optional<timestamp> parse_cursor(std::string_view text) {
   const auto bytes = from_base64url(text);
-  if (!bytes || bytes->size() != 1 + bytes_of_slot || bytes->front() != version) return {};
+  if (!bytes || bytes->size() != 1 + bytes_of_slot || bytes->front() != cursor_version) return {};
   uint64_t ms = 0;
   for (const char byte : bytes->substr(1))
     ms = ms << 8 | static_cast<unsigned char>(byte);
