@@ -19,3 +19,6 @@ statushive_library(
           worker.cpp
   PUBLIC proto_model
   PRIVATE PkgConfig::pistache Threads::Threads)
+# pistache/async.h 0.0.5 has a template that could never be made, at which clang stops when it reads it.
+target_compile_options(rest_http PRIVATE $<$<COMPILE_LANG_AND_ID:CXX,Clang>:-fdelayed-template-parsing
+                                                                              -Wno-delayed-template-parsing-in-cxx20>)
