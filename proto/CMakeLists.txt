@@ -26,7 +26,7 @@ statushive_library(
   proto/model
   HEADERS
     account.hpp api_key.hpp automatic_incident.hpp cluster_command.hpp command.hpp event.hpp heartbeat.hpp
-    incident.hpp incident_severity.hpp incident_template.hpp member.hpp monitor.hpp node_config.hpp plan.hpp
+    incident.hpp incident_severity.hpp incident_template.hpp member.hpp monitor.hpp node_config.hpp owned_resource.hpp owned_specs.hpp plan.hpp
     settings.hpp shard.hpp status_page.hpp transition.hpp user.hpp
   SOURCES
     account.cpp api_key.cpp automatic_incident.cpp cluster_command.cpp command.cpp command_codec.cpp event.cpp

@@ -11,8 +11,8 @@
 #include "actors/gateway/control/control_event_gateway.hpp"
 #include "actors/gateway/control/control_history_gateway.hpp"
 #include "actors/gateway/control/control_incident_gateway.hpp"
-#include "actors/gateway/control/control_incident_template_gateway.hpp"
 #include "actors/gateway/control/control_monitor_gateway.hpp"
+#include "actors/gateway/control/control_owned_gateway.hpp"
 #include "actors/gateway/control/control_public_page_gateway.hpp"
 #include "actors/gateway/control/control_session_gateway.hpp"
 #include "actors/gateway/control/control_settings_gateway.hpp"
@@ -70,7 +70,7 @@ class gateways::state {
         monitors(services_, from.readers),
         history(services_, from.readers),
         incidents(services_),
-        incident_templates(services_),
+        owned(all_owned(owned_specs())),
         status_pages(services_, from.readers),
         sessions(services_),
         users(services_),
@@ -138,6 +138,11 @@ class gateways::state {
   }
 
  private:
+  template <class... Specs>
+  [[nodiscard]] std::tuple<control_owned_gateway<Specs>...> all_owned(spec_list<Specs...>) const {
+    return {control_owned_gateway<Specs>(services_)...};
+  }
+
   void serve_reads(const storage::heartbeat_history& here) {
     const auto answer_by = [&](result<std::string> (*read)(const storage::heartbeat_history&,
                                                            std::string_view)) {
@@ -165,7 +170,7 @@ class gateways::state {
   control_monitor_gateway monitors;
   control_history_gateway history;
   control_incident_gateway incidents;
-  control_incident_template_gateway incident_templates;
+  owned_specs::tuple_of<control_owned_gateway> owned;
   control_status_page_gateway status_pages;
   control_session_gateway sessions;
   control_user_gateway users;
@@ -202,8 +207,8 @@ incident_gateway& gateways::incidents() {
   return state_->incidents;
 }
 
-incident_template_gateway& gateways::incident_templates() {
-  return state_->incident_templates;
+owned_gateways gateways::owned() {
+  return std::apply([](auto&... each) { return owned_gateways(each...); }, state_->owned);
 }
 
 status_page_gateway& gateways::status_pages() {

@@ -14,8 +14,8 @@
 #include "actors/gateway/event_gateway.hpp"
 #include "actors/gateway/history_gateway.hpp"
 #include "actors/gateway/incident_gateway.hpp"
-#include "actors/gateway/incident_template_gateway.hpp"
 #include "actors/gateway/monitor_gateway.hpp"
+#include "actors/gateway/owned_gateway.hpp"
 #include "actors/gateway/pages/pages_in_use.hpp"
 #include "actors/gateway/public_page_gateway.hpp"
 #include "actors/gateway/session_gateway.hpp"
@@ -86,7 +86,7 @@ class gateways {
   [[nodiscard]] monitor_gateway& monitors();
   [[nodiscard]] history_gateway& history();
   [[nodiscard]] incident_gateway& incidents();
-  [[nodiscard]] incident_template_gateway& incident_templates();
+  [[nodiscard]] owned_gateways owned();
   [[nodiscard]] status_page_gateway& status_pages();
   [[nodiscard]] session_gateway& sessions();
   [[nodiscard]] user_gateway& users();

@@ -43,7 +43,8 @@ void add_member(CLI::App& to, const choose_verb& choose);
 void add_shard(CLI::App& to, const choose_verb& choose);
 void add_monitor(CLI::App& to, const choose_verb& choose);
 void add_incident(CLI::App& to, const choose_verb& choose);
-void add_incident_template(CLI::App& to, const choose_verb& choose);
+/// A noun for each kind of owned_specs.
+void add_owned_nouns(CLI::App& to, const choose_verb& choose);
 void add_status_page(CLI::App& to, const choose_verb& choose);
 void add_user(CLI::App& to, const choose_verb& choose);
 void add_key(CLI::App& to, const choose_verb& choose);

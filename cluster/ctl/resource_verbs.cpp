@@ -60,7 +60,7 @@ result<void> create_one(context& with, const resource_kind& kind, const boost::j
   if (const auto title = text_of(body, kind.title); !title.empty()) {
     with.doing += " \"" + title + '"';
   }
-  const auto answer = with.api.create(kind.collection, boost::json::serialize(body));
+  const auto answer = with.api.create(std::string(kind.collection), boost::json::serialize(body));
   if (!answer) return answer.failure();
   return print_answer(with, *answer, render);
 }
@@ -69,7 +69,7 @@ result<void> update_one(context& with, const resource_kind& kind, const std::str
                         const boost::json::object& body, const renderer& render) {
   with.doing = "update " + std::string(kind.noun) + ' ' + id;
   if (body.empty()) {
-    std::string noun = kind.noun;
+    std::string noun(kind.noun);
     std::replace(noun.begin(), noun.end(), ' ', '-');
     return error(errc::invalid_argument, "usage", "nothing is given to change")
         .hinting("statushivectl " + noun + " update --help");

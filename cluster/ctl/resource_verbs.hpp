@@ -1,6 +1,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 
 #include <boost/json/object.hpp>
 
@@ -13,10 +14,10 @@ namespace statushive::ctl {
 
 /// A kind of resource, as people and the API call it. Points only to constants.
 struct resource_kind {
-  const char* noun;        ///< `status page`
-  const char* collection;  ///< `/api/status-pages`
-  const char* member;      ///< Of answers with one of them: `status_page`.
-  const char* title;       ///< The field that people know it by: `name`.
+  std::string_view noun;        ///< `status page`
+  std::string_view collection;  ///< `/api/status-pages`
+  std::string_view member;      ///< Of answers with one of them: `status_page`.
+  std::string_view title;       ///< The field that people know it by: `name`.
 
   [[nodiscard]] std::string path_of(const std::string& id) const;
   /// `status page ID "Our status"`, of an answer with one of them.

@@ -105,16 +105,6 @@ const record& update_settings::rows() {
 const record& sweep_account::rows() {
   return record::numbered<"sweep account", &sweep_account::account>();
 }
-const record& create_monitor::rows() {
-  return record::numbered<"create monitor", &create_monitor::id, &create_monitor::account,
-                          &create_monitor::spec>();
-}
-const record& update_monitor::rows() {
-  return record::numbered<"update monitor", &update_monitor::id, &update_monitor::patch>();
-}
-const record& delete_monitor::rows() {
-  return record::numbered<"delete monitor", &delete_monitor::id>();
-}
 const record& record_transition::rows() {
   return record::of<record_transition, record_transition_rows, "record transition">();
 }
@@ -126,9 +116,6 @@ const record& create_incident::rows() {
 const record& update_incident::rows() {
   return record::numbered<"update incident", &update_incident::id, &update_incident::patch>();
 }
-const record& delete_incident::rows() {
-  return record::numbered<"delete incident", &delete_incident::id>();
-}
 const record& add_incident_update::rows() {
   return record::numbered<"add incident update", &add_incident_update::id,
                           &add_incident_update::incident, &add_incident_update::status,
@@ -138,28 +125,6 @@ const record& follow_transition::rows() {
   return record::numbered<"follow transition", &follow_transition::monitor,
                           &follow_transition::version, &follow_transition::incident,
                           &follow_transition::update>();
-}
-const record& create_incident_template::rows() {
-  return record::numbered<"create incident template", &create_incident_template::id,
-                          &create_incident_template::account, &create_incident_template::spec>();
-}
-const record& update_incident_template::rows() {
-  return record::numbered<"update incident template", &update_incident_template::id,
-                          &update_incident_template::patch>();
-}
-const record& delete_incident_template::rows() {
-  return record::numbered<"delete incident template", &delete_incident_template::id>();
-}
-const record& create_status_page::rows() {
-  return record::numbered<"create status page", &create_status_page::id,
-                          &create_status_page::account, &create_status_page::spec>();
-}
-const record& update_status_page::rows() {
-  return record::numbered<"update status page", &update_status_page::id,
-                          &update_status_page::patch>();
-}
-const record& delete_status_page::rows() {
-  return record::numbered<"delete status page", &delete_status_page::id>();
 }
 const record& idempotency::rows() {
   return record::numbered<"idempotency", &idempotency::key, &idempotency::route,

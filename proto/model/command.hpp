@@ -121,26 +121,9 @@ struct sweep_account {
   friend bool operator==(const sweep_account&, const sweep_account&) = default;
 };
 
-struct create_monitor {
-  monitor_id id;
-  account_id account;
-  monitor_spec spec;
-  static const record& rows();
-  friend bool operator==(const create_monitor&, const create_monitor&) = default;
-};
-
-struct update_monitor {
-  monitor_id id;
-  monitor_patch patch;
-  static const record& rows();
-  friend bool operator==(const update_monitor&, const update_monitor&) = default;
-};
-
-struct delete_monitor {
-  monitor_id id;
-  static const record& rows();
-  friend bool operator==(const delete_monitor&, const delete_monitor&) = default;
-};
+using create_monitor = create_owned<monitor_spec>;
+using update_monitor = update_owned<monitor_spec>;
+using delete_monitor = delete_owned<monitor_spec>;
 
 /// A change that the shard's owner observed. `apply` answers aborted `fenced` unless the shard's
 /// epoch and the monitor's version are the current ones.
@@ -179,11 +162,7 @@ struct update_incident {
 };
 
 /// With its updates.
-struct delete_incident {
-  incident_id id;
-  static const record& rows();
-  friend bool operator==(const delete_incident&, const delete_incident&) = default;
-};
+using delete_incident = delete_owned<incident_spec>;
 
 /// Moves the incident to the status. The answer is an incident_report with this update.
 struct add_incident_update {
@@ -207,50 +186,13 @@ struct follow_transition {
   friend bool operator==(const follow_transition&, const follow_transition&) = default;
 };
 
-struct create_incident_template {
-  incident_template_id id;
-  account_id account;
-  incident_template_spec spec;
-  static const record& rows();
-  friend bool operator==(const create_incident_template&,
-                         const create_incident_template&) = default;
-};
+using create_incident_template = create_owned<incident_template_spec>;
+using update_incident_template = update_owned<incident_template_spec>;
+using delete_incident_template = delete_owned<incident_template_spec>;
 
-struct update_incident_template {
-  incident_template_id id;
-  incident_template_patch patch;
-  static const record& rows();
-  friend bool operator==(const update_incident_template&,
-                         const update_incident_template&) = default;
-};
-
-struct delete_incident_template {
-  incident_template_id id;
-  static const record& rows();
-  friend bool operator==(const delete_incident_template&,
-                         const delete_incident_template&) = default;
-};
-
-struct create_status_page {
-  status_page_id id;
-  account_id account;
-  status_page_spec spec;
-  static const record& rows();
-  friend bool operator==(const create_status_page&, const create_status_page&) = default;
-};
-
-struct update_status_page {
-  status_page_id id;
-  status_page_patch patch;
-  static const record& rows();
-  friend bool operator==(const update_status_page&, const update_status_page&) = default;
-};
-
-struct delete_status_page {
-  status_page_id id;
-  static const record& rows();
-  friend bool operator==(const delete_status_page&, const delete_status_page&) = default;
-};
+using create_status_page = create_owned<status_page_spec>;
+using update_status_page = update_owned<status_page_spec>;
+using delete_status_page = delete_owned<status_page_spec>;
 
 using command_variant =
     std::variant<bootstrap_cluster, announce_member, change_settings, open_session, refresh_session,

@@ -56,10 +56,26 @@ constexpr row spec_rows[] = {
 const record& incident_template_spec::rows() {
   return record::of<incident_template_spec, spec_rows, "incident template">();
 }
-const record& incident_template::rows() {
-  return record::numbered<"incident template", &incident_template::id, &incident_template::account,
-                          &incident_template::spec, &incident_template::created_at,
-                          &incident_template::updated_at, &incident_template::revision>();
+
+const owned_kind& incident_template_spec::kind() {
+  static constexpr owned_kind about{
+      .noun = "incident template",
+      .collection = "/api/incident-templates",
+      .one = "incident_template",
+      .many = "incident_templates",
+      .full = "too_many_incident_templates",
+      .per_account_max = 200,
+      .group = {"Incident templates", "Modèles d'incident"},
+      .lists = {"Lists the account's templates of incidents, by name.",
+                "Énumère les modèles d'incident du compte, par nom."},
+      .creates = {"Creates a template: the words of an incident before it happens.",
+                  "Crée un modèle : les mots d'un incident avant qu'il ne survienne."},
+      .shows = {"Shows a template.", "Affiche un modèle."},
+      .updates = {"Changes a template, but no incident that was made from it.",
+                  "Modifie un modèle, mais aucun des incidents qui en sont issus."},
+      .deletes = {"Deletes a template, but no incident that was made from it.",
+                  "Supprime un modèle, mais aucun des incidents qui en sont issus."}};
+  return about;
 }
 
 result<void> validate(const incident_template_spec& spec) {

@@ -1,21 +1,14 @@
 #pragma once
 
 #include <cstddef>
-#include <cstdint>
-#include <optional>
 #include <string>
-#include <string_view>
 
-#include "proto/fields/changes.hpp"
 #include "proto/model/incident.hpp"
-#include "proto/vocabulary/ids.hpp"
-#include "proto/vocabulary/result.hpp"
-#include "proto/vocabulary/time.hpp"
+#include "proto/model/owned_resource.hpp"
 
 namespace statushive {
 
 inline constexpr size_t incident_template_name_characters_max = 200;
-inline constexpr uint32_t incident_templates_per_account_max = 200;
 
 /// The words of an incident, written before it happens.
 struct incident_template_spec {
@@ -26,6 +19,7 @@ struct incident_template_spec {
   std::string message;  ///< Of the first update; empty: none.
 
   static const record& rows();
+  static const owned_kind& kind();
   friend bool operator==(const incident_template_spec&, const incident_template_spec&) = default;
 };
 
@@ -34,16 +28,6 @@ struct incident_template_spec {
 
 using incident_template_patch = changes<incident_template_spec>;
 
-struct incident_template {
-  incident_template_id id;
-  account_id account;
-  incident_template_spec spec;
-  timestamp created_at;
-  timestamp updated_at;
-  uint64_t revision = 0;  ///< Log index of the last change.
-
-  static const record& rows();
-  friend bool operator==(const incident_template&, const incident_template&) = default;
-};
+using incident_template = owned_resource<incident_template_spec>;
 
 }  // namespace statushive

@@ -201,12 +201,6 @@ const record& status_page_spec::rows() {
       &status_page_spec::password_hash, &status_page_spec::shows_response_times,
       &status_page_spec::is_indexed>();
 }
-const record& status_page::rows() {
-  return record::numbered<"status page", &status_page::id, &status_page::account,
-                          &status_page::spec, &status_page::created_at, &status_page::updated_at,
-                          &status_page::revision>();
-}
-
 bool is_slug(std::string_view text) {
   return text.size() >= slug_bytes_min && text.size() <= slug_bytes_max &&
          std::ranges::all_of(text, is_slug_character) && text.front() != '-' && text.back() != '-';

@@ -7,10 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "proto/fields/changes.hpp"
-#include "proto/vocabulary/ids.hpp"
-#include "proto/vocabulary/result.hpp"
-#include "proto/vocabulary/time.hpp"
+#include "proto/model/owned_resource.hpp"
 
 namespace statushive {
 
@@ -100,16 +97,6 @@ using status_page_patch = changes<status_page_spec>;
 [[nodiscard]] std::string slug_from(std::string_view name);
 
 /// A status page as the replicated state holds it.
-struct status_page {
-  status_page_id id;
-  account_id account;
-  status_page_spec spec;
-  timestamp created_at;
-  timestamp updated_at;
-  uint64_t revision = 0;  ///< Log index of the last change.
-
-  static const record& rows();
-  friend bool operator==(const status_page&, const status_page&) = default;
-};
+using status_page = owned_resource<status_page_spec>;
 
 }  // namespace statushive

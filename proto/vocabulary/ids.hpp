@@ -72,15 +72,15 @@ class strong_id {
 
 using account_id = strong_id<struct account_tag>;
 using user_id = strong_id<struct user_tag>;
-using monitor_id = strong_id<struct monitor_tag>;
+using monitor_id = strong_id<struct monitor_spec>;
 using api_key_id = strong_id<struct api_key_tag>;
 using session_id = strong_id<struct session_tag>;
 using request_id = strong_id<struct request_tag>;
 using cluster_id = strong_id<struct cluster_tag>;
-using incident_id = strong_id<struct incident_tag>;
+using incident_id = strong_id<struct incident_spec>;
 using incident_update_id = strong_id<struct incident_update_tag>;
-using incident_template_id = strong_id<struct incident_template_tag>;
-using status_page_id = strong_id<struct status_page_tag>;
+using incident_template_id = strong_id<struct incident_template_spec>;
+using status_page_id = strong_id<struct status_page_spec>;
 
 /// An integer that names one kind of thing. No arithmetic.
 template <class Tag, class Rep>

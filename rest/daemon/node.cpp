@@ -275,7 +275,7 @@ class running_node final : public node {
       spdlog::error("{}: {}", where, what);
     };
     const api_gateways api{gateways_->monitors(),     gateways_->history(),
-                           gateways_->incidents(),    gateways_->incident_templates(),
+                           gateways_->incidents(),    gateways_->owned(),
                            gateways_->status_pages(), gateways_->sessions(),
                            gateways_->users(),        gateways_->api_keys(),
                            gateways_->settings(),     gateways_->audit(),

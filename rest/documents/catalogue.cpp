@@ -4,6 +4,8 @@
 #include <array>
 #include <unordered_map>
 
+#include "proto/model/owned_specs.hpp"
+
 namespace statushive::rest {
 namespace {
 
@@ -67,6 +69,10 @@ std::vector<translation> french_texts() {
                           french_cluster(), french_incidents(), french_events(), french_errors()}) {
     all.insert(all.end(), part.begin(), part.end());
   }
+  owned_specs::each([&]<class Spec>() {
+    const auto& kind = Spec::kind();
+    all.insert(all.end(), {kind.group, kind.lists, kind.creates, kind.shows, kind.updates, kind.deletes});
+  });
   return all;
 }
 

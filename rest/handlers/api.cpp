@@ -16,9 +16,9 @@
 #include "rest/handlers/health_handler.hpp"
 #include "rest/handlers/history_handler.hpp"
 #include "rest/handlers/incident_handler.hpp"
-#include "rest/handlers/incident_template_handler.hpp"
 #include "rest/handlers/metrics_handler.hpp"
 #include "rest/handlers/monitor_handler.hpp"
+#include "rest/handlers/owned_handler.hpp"
 #include "rest/handlers/public/badge_handler.hpp"
 #include "rest/handlers/public/public_page_handler.hpp"
 #include "rest/handlers/session_handler.hpp"
@@ -40,7 +40,7 @@ std::vector<api_route> resource_routes(const api_gateways& gateways, const api_o
   add(monitor_routes(gateways.monitors));
   add(history_routes(gateways.history));
   add(incident_routes(gateways.incidents));
-  add(incident_template_routes(gateways.incident_templates));
+  std::apply([&](auto&... each) { (add(owned_routes(each)), ...); }, gateways.owned);
   add(status_page_routes(gateways.status_pages));
   add(event_routes(gateways.events));
   add(api_key_routes(gateways.api_keys));

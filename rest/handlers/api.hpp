@@ -13,8 +13,8 @@
 #include "actors/gateway/event_gateway.hpp"
 #include "actors/gateway/history_gateway.hpp"
 #include "actors/gateway/incident_gateway.hpp"
-#include "actors/gateway/incident_template_gateway.hpp"
 #include "actors/gateway/monitor_gateway.hpp"
+#include "actors/gateway/owned_gateway.hpp"
 #include "actors/gateway/public_page_gateway.hpp"
 #include "actors/gateway/session_gateway.hpp"
 #include "actors/gateway/settings_gateway.hpp"
@@ -35,7 +35,7 @@ struct api_gateways {
   monitor_gateway& monitors;
   history_gateway& history;
   incident_gateway& incidents;
-  incident_template_gateway& incident_templates;
+  owned_gateways owned;
   status_page_gateway& status_pages;
   session_gateway& sessions;
   user_gateway& users;

@@ -13,8 +13,8 @@
 #include "proto/model/shard.hpp"
 #include "rest/json/api_key_fields.hpp"
 #include "rest/json/incident_fields.hpp"
-#include "rest/json/incident_template_fields.hpp"
 #include "rest/json/monitor_fields.hpp"
+#include "rest/json/owned_fields.hpp"
 #include "rest/json/paging.hpp"
 #include "rest/json/settings_fields.hpp"
 #include "rest/json/status_page_fields.hpp"
@@ -147,7 +147,7 @@ constexpr auto kinds = std::to_array<audited_kind>({
     {"settings", show_decoded<decode<settings>, settings_resource>},
     {"member", show_decoded<decode<member>, member_row_resource>},
     {"incident", show_decoded<decode<incident>, incident_resource, without_updates>},
-    {"incident_template", show_decoded<decode<incident_template>, incident_template_resource>},
+    {"incident_template", show_decoded<decode<incident_template>, owned_fields<incident_template_spec>>},
     {"status_page", show_decoded<decode<status_page>, status_page_resource>},
     {"cluster", show_decoded<decode<settings>, settings_resource>},
 });

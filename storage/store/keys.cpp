@@ -37,13 +37,6 @@ std::string owned_key(const Owner& owner, const Id& id) {
   return std::string(owner.raw()).append(id.raw());
 }
 
-template <class Id>
-std::string owned_name_key(const account_id& account, std::string_view name, const Id& id) {
-  std::string key(account.raw());
-  append_name_and_id(key, name, id);
-  return key;
-}
-
 }  // namespace
 
 std::string table_prefix(generation live, table rows) {
@@ -80,11 +73,6 @@ std::string monitor_name_prefix(const account_id& account) {
 
 std::string monitor_activity_prefix(const account_id& account, bool active) {
   return std::string(account.raw()) + (active ? '\1' : '\0');
-}
-
-std::string monitor_name_key(const account_id& account, std::string_view name,
-                             const monitor_id& id) {
-  return owned_name_key(account, name, id);
 }
 
 std::string monitor_activity_key(const account_id& account, bool active, std::string_view name,
@@ -182,16 +170,6 @@ std::string page_incident_key(const status_page_id& page, const incident_id& id)
 
 std::string automatic_incident_key(bool is_open, const incident_id& id) {
   return std::string(1, is_open ? '\1' : '\0').append(id.raw());
-}
-
-std::string template_name_key(const account_id& account, std::string_view name,
-                              const incident_template_id& id) {
-  return owned_name_key(account, name, id);
-}
-
-std::string status_page_name_key(const account_id& account, std::string_view name,
-                                 const status_page_id& id) {
-  return owned_name_key(account, name, id);
 }
 
 std::string monitor_page_key(const monitor_id& monitor, const status_page_id& page) {

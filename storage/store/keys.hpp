@@ -157,11 +157,15 @@ inline constexpr char current_layout = 1;
 [[nodiscard]] std::string session_expiry_key(timestamp expires_at, const session_id& id);
 [[nodiscard]] std::string account_user_key(const account_id& account, const user_id& user);
 [[nodiscard]] std::string user_api_key_key(const user_id& user, const api_key_id& key);
+/// Of what an account lists by name.
+template <class Id>
+[[nodiscard]] std::string owned_name_key(const account_id& account, std::string_view name,
+                                         const Id& id) {
+  return std::string(account.raw()).append(name).append(1, '\0').append(id.raw());
+}
 /// The keys of an account's monitors, or of those with one value of `active`, begin with these.
 [[nodiscard]] std::string monitor_name_prefix(const account_id& account);
 [[nodiscard]] std::string monitor_activity_prefix(const account_id& account, bool active);
-[[nodiscard]] std::string monitor_name_key(const account_id& account, std::string_view name,
-                                           const monitor_id& id);
 [[nodiscard]] std::string monitor_activity_key(const account_id& account, bool active,
                                                std::string_view name, const monitor_id& id);
 /// The keys of an account's monitors with the tag begin with this.
@@ -194,10 +198,6 @@ inline constexpr char current_layout = 1;
                                                const incident_id& id);
 [[nodiscard]] std::string page_incident_key(const status_page_id& page, const incident_id& id);
 [[nodiscard]] std::string automatic_incident_key(bool is_open, const incident_id& id);
-[[nodiscard]] std::string template_name_key(const account_id& account, std::string_view name,
-                                            const incident_template_id& id);
-[[nodiscard]] std::string status_page_name_key(const account_id& account, std::string_view name,
-                                               const status_page_id& id);
 [[nodiscard]] std::string monitor_page_key(const monitor_id& monitor, const status_page_id& page);
 
 /// The id at the end of an index table's key. Errors: corruption.

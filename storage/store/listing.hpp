@@ -9,7 +9,6 @@
 
 #include "proto/model/event.hpp"
 #include "proto/model/incident.hpp"
-#include "proto/model/incident_template.hpp"
 #include "proto/model/monitor.hpp"
 #include "proto/model/status_page.hpp"
 #include "proto/model/user.hpp"
@@ -89,11 +88,6 @@ struct monitor_outage {
   uint64_t followed_version = 0;  ///< Of the latest transition that counted; 0: none did.
   incident_id open;               ///< The monitor's automatic incident while it is not resolved.
   friend bool operator==(const monitor_outage&, const monitor_outage&) = default;
-};
-
-struct incident_template_page {
-  std::vector<incident_template> templates;
-  uint32_t total = 0;
 };
 
 struct status_page_list {

@@ -7,7 +7,7 @@
 #include "storage/store/cluster/member_store.hpp"
 #include "storage/store/cluster/settings_store.hpp"
 #include "storage/store/cluster/shard_store.hpp"
-#include "storage/store/incidents/incident_template_store.hpp"
+#include "storage/store/owned/owned_store.hpp"
 #include "storage/store/monitors/monitor_store.hpp"
 
 namespace statushive::tests {
@@ -138,7 +138,7 @@ void cluster_simulation::next_write() {
         all_.order_of(body), [this, &machine, id = body.id](const command_result& done) {
           if (!done) return;
           checks_.acknowledged(id);
-          const auto seen = find_incident_template(machine.control().view(), id);
+          const auto seen = storage::owned_store<incident_template_spec>::find(machine.control().view(), id);
           require(seen->has_value(), "who was answered does not see the change");
         });
   });
@@ -337,7 +337,7 @@ void cluster_simulation::check_writes() {
     if (retired_.contains(node->machine().id())) continue;
     const auto view = node->machine().control().view();
     for (const auto& id : checks_.acknowledged()) {
-      require(find_incident_template(view, id)->has_value(), "an acknowledged write is lost");
+      require(storage::owned_store<incident_template_spec>::find(view, id)->has_value(), "an acknowledged write is lost");
     }
   }
 }

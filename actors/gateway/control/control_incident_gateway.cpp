@@ -8,7 +8,7 @@
 #include "actors/gateway/refusals.hpp"
 #include "cluster/control/control_plane.hpp"
 #include "storage/store/incidents/incident_store.hpp"
-#include "storage/store/incidents/incident_template_store.hpp"
+#include "storage/store/owned/owned_store.hpp"
 
 namespace statushive {
 namespace {
@@ -19,7 +19,7 @@ constexpr uint32_t short_report_updates_max = 50;
 /// The template that a draft names. Of a repetition it may be gone.
 result<incident_template_spec> words_of(const storage::table_reader& state, const caller& who,
                                         const incident_template_id& id, timestamp now) {
-  auto found = find_incident_template(state, id);
+  auto found = storage::owned_store<incident_template_spec>::find(state, id);
   if (!found) return found.failure();
   if (!*found) {
     const auto is_made = is_repetition(state, who, now);

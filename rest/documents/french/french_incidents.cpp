@@ -33,20 +33,9 @@ constexpr auto texts = std::to_array<translation>({
     {"What was said about it, oldest first.",
      "Ce qui en a été dit, du plus ancien au plus récent."},
 
-    // Templates
-    {"Incident templates", "Modèles d'incident"},
-    {"Lists the account's templates of incidents, by name.",
-     "Énumère les modèles d'incident du compte, par nom."},
-    {"Creates a template: the words of an incident before it happens.",
-     "Crée un modèle : les mots d'un incident avant qu'il ne survienne."},
-    {"Shows a template.", "Affiche un modèle."},
-    {"Changes a template, but no incident that was made from it.",
-     "Modifie un modèle, mais aucun des incidents qui en sont issus."},
-    {"Deletes a template, but no incident that was made from it.",
-     "Supprime un modèle, mais aucun des incidents qui en sont issus."},
-    {"The template.", "Le modèle."},
-    {"The account's templates, by name, then id.",
-     "Les modèles du compte, par nom, puis par identifiant."},
+    // Owned resources
+    {"It, as it is now.", "La ressource, telle qu'elle est."},
+    {"The account's, by name, then id.", "Celles du compte, par nom, puis par identifiant."},
 
     // Status pages
     {"Lists the account's status pages, by name.",

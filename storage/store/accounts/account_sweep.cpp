@@ -6,11 +6,11 @@
 #include "storage/store/accounts/plan_adjustment.hpp"
 #include "storage/store/incidents/incident_rows.hpp"
 #include "storage/store/incidents/incident_store.hpp"
-#include "storage/store/incidents/incident_template_store.hpp"
 #include "storage/store/index_page.hpp"
 #include "storage/store/loose_ends.hpp"
 #include "storage/store/monitors/monitor_rows.hpp"
 #include "storage/store/monitors/monitor_store.hpp"
+#include "storage/store/owned/owned_store.hpp"
 #include "storage/store/pages/status_page_store.hpp"
 #include "storage/store/records/idempotency_store.hpp"
 
@@ -82,9 +82,15 @@ result<uint64_t> erase_incidents(const account_id& owner, uint64_t room, sweep_c
   });
 }
 
-result<uint64_t> erase_templates(const account_id& owner, uint64_t, sweep_cursor&,
+result<uint64_t> erase_resources(const account_id& owner, uint64_t, sweep_cursor&,
                                  apply_context& context) {
-  return erase_incident_templates_of(context.rows, owner);
+  result<uint64_t> removed = 0;
+  owned_specs::each([&]<class Spec>() {
+    if (!removed) return;
+    const auto more = owned_store<Spec>::erase_all_of(context.rows, owner);
+    removed = more ? result<uint64_t>(*removed + *more) : more;
+  });
+  return removed;
 }
 
 result<uint64_t> erase_loose_ends(const account_id& owner, uint64_t room, sweep_cursor&,
@@ -101,7 +107,7 @@ result<uint64_t> erase_idempotency_keys(const account_id& owner, uint64_t room, 
 result<sweep_step> erase_owned(const account_id& owner, const sweep_cursor& from,
                                apply_context& context) {
   sweep_step step{from};
-  for (const auto erase : {erase_pages, erase_monitors, erase_incidents, erase_templates,
+  for (const auto erase : {erase_pages, erase_monitors, erase_incidents, erase_resources,
                            erase_loose_ends, erase_idempotency_keys}) {
     const auto room = swept_account_rows_max - step.changes;
     const auto erased = erase(owner, room, step.reached, context);

@@ -17,7 +17,7 @@ constexpr uint64_t own_rows = 4;
 std::vector<index_row> list_rows(const monitor& value) {
   const auto& spec = value.spec;
   std::vector<index_row> rows = {
-      {table::monitors_by_name, monitor_name_key(value.account, spec.name, value.id), {}},
+      {table::monitors_by_name, owned_name_key(value.account, spec.name, value.id), {}},
       {table::monitors_by_activity,
        monitor_activity_key(value.account, spec.active, spec.name, value.id),
        {}}};

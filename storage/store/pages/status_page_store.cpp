@@ -14,7 +14,7 @@ std::vector<index_row> index_rows_of(const status_page& value) {
   const auto& spec = value.spec;
   const std::string id(value.id.raw());
   std::vector<index_row> rows{
-      {table::status_pages_by_name, status_page_name_key(value.account, spec.name, value.id), {}},
+      {table::status_pages_by_name, owned_name_key(value.account, spec.name, value.id), {}},
       {table::status_pages_by_slug, spec.slug, id}};
   for (const auto& domain : spec.domains)
     rows.push_back({table::status_pages_by_domain, domain, id});

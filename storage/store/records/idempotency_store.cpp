@@ -8,9 +8,9 @@
 #include "storage/store/accounts/api_key_store.hpp"
 #include "storage/store/accounts/user_rows.hpp"
 #include "storage/store/incidents/incident_store.hpp"
-#include "storage/store/incidents/incident_template_store.hpp"
 #include "storage/store/index_rows.hpp"
 #include "storage/store/monitors/monitor_store.hpp"
+#include "storage/store/owned/owned_store.hpp"
 #include "storage/store/pages/status_page_store.hpp"
 #include "storage/store/records/bounded_table.hpp"
 
@@ -45,13 +45,11 @@ result<void> forget_one_of(table_writer& rows, const account_id& account) {
 std::optional<std::string> made_by(const command_body& body) {
   using id = std::optional<std::string>;
   return std::visit(overloaded{
-                        [](const create_monitor& b) { return id(b.id.raw()); },
                         [](const create_user& b) { return id(b.user.id.raw()); },
                         [](const create_api_key& b) { return id(b.key.id.raw()); },
                         [](const create_incident& b) { return id(b.id.raw()); },
                         [](const add_incident_update& b) { return id(b.id.raw()); },
-                        [](const create_incident_template& b) { return id(b.id.raw()); },
-                        [](const create_status_page& b) { return id(b.id.raw()); },
+                        []<class Spec>(const create_owned<Spec>& b) { return id(b.id.raw()); },
                         [](const auto&) { return id(); },
                     },
                     body);
@@ -114,9 +112,10 @@ result<std::string> shown(const create_incident& asked, std::string_view id,
   return shown_to_editor(asked.account, id, context, find_incident);
 }
 
-result<std::string> shown(const create_incident_template& asked, std::string_view id,
+template <owned_spec Spec>
+result<std::string> shown(const create_owned<Spec>& asked, std::string_view id,
                           const apply_context& context) {
-  return shown_to_editor(asked.account, id, context, find_incident_template);
+  return shown_to_editor(asked.account, id, context, owned_store<Spec>::find);
 }
 
 result<std::string> shown(const create_status_page& asked, std::string_view id,

@@ -50,46 +50,4 @@ void fake_incident_gateway::add_update(const caller& asking, const incident_id& 
   answer(report_answer);
 }
 
-void fake_incident_template_gateway::asked(const caller& asking,
-                                           const incident_template_id& which) {
-  ++calls;
-  who = asking;
-  id = which;
-}
-
-void fake_incident_template_gateway::list(const caller& asking,
-                                          const incident_template_query& wanted,
-                                          reply<incident_template_list> answer) {
-  asked(asking);
-  query = wanted;
-  answer(list_answer);
-}
-
-void fake_incident_template_gateway::show(const caller& asking, const incident_template_id& which,
-                                          reply<incident_template> answer) {
-  asked(asking, which);
-  answer(one_answer);
-}
-
-void fake_incident_template_gateway::create(const caller& asking, incident_template_spec wanted,
-                                            reply<incident_template> answer) {
-  asked(asking);
-  spec = std::move(wanted);
-  answer(one_answer);
-}
-
-void fake_incident_template_gateway::update(const caller& asking, const incident_template_id& which,
-                                            incident_template_patch wanted,
-                                            reply<incident_template> answer) {
-  asked(asking, which);
-  patch = std::move(wanted);
-  answer(one_answer);
-}
-
-void fake_incident_template_gateway::remove(const caller& asking, const incident_template_id& which,
-                                            reply<void> answer) {
-  asked(asking, which);
-  answer(remove_answer);
-}
-
 }  // namespace statushive::tests

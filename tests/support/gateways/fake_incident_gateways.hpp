@@ -1,7 +1,6 @@
 #pragma once
 
 #include "actors/gateway/incident_gateway.hpp"
-#include "actors/gateway/incident_template_gateway.hpp"
 #include "tests/support/gateways/fake_gateways.hpp"
 
 namespace statushive::tests {
@@ -33,33 +32,6 @@ class fake_incident_gateway final : public incident_gateway {
 
  private:
   void asked(const caller& asking, const incident_id& which = {});
-};
-
-class fake_incident_template_gateway final : public incident_template_gateway {
- public:
-  result<incident_template_list> list_answer = unset_answer();
-  result<incident_template> one_answer = unset_answer();  ///< Of show, create and update.
-  result<void> remove_answer = unset_answer();
-
-  int calls = 0;
-  caller who;
-  incident_template_id id;
-  incident_template_query query;
-  incident_template_spec spec;
-  incident_template_patch patch;
-
-  void list(const caller& asking, const incident_template_query& wanted,
-            reply<incident_template_list> answer) override;
-  void show(const caller& asking, const incident_template_id& which,
-            reply<incident_template> answer) override;
-  void create(const caller& asking, incident_template_spec wanted,
-              reply<incident_template> answer) override;
-  void update(const caller& asking, const incident_template_id& which,
-              incident_template_patch wanted, reply<incident_template> answer) override;
-  void remove(const caller& asking, const incident_template_id& which, reply<void> answer) override;
-
- private:
-  void asked(const caller& asking, const incident_template_id& which = {});
 };
 
 }  // namespace statushive::tests

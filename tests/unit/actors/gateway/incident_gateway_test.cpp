@@ -1,7 +1,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "actors/gateway/control/control_incident_gateway.hpp"
-#include "actors/gateway/control/control_incident_template_gateway.hpp"
+#include "actors/gateway/control/control_owned_gateway.hpp"
 #include "gateway_fixture.hpp"
 #include "tests/support/eventually.hpp"
 
@@ -65,7 +65,7 @@ struct fixture : tests::gateway_fixture {
   }
 
   control_incident_gateway incidents{*services};
-  control_incident_template_gateway templates{*services};
+  control_owned_gateway<incident_template_spec> templates{*services};
 };
 
 }  // namespace

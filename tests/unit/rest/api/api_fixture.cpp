@@ -79,9 +79,6 @@ api_fixture::api_fixture() {
       {"viewer-token", caller_with(role::viewer)}, {"editor-token", caller_with(role::editor)},
       {"admin-token", caller_with(role::admin)},   {"read-key", key_with(scope::read)},
       {"write-key", key_with(scope::write)},       {"admin-key", key_with(scope::admin)}};
-  const rest::api_gateways gateways{monitors, history, incidents, incident_templates, status_pages,
-                                    sessions, users,   api_keys,  settings,           audit,
-                                    cluster,  storage, backups,   public_pages,       events};
   const rest::api_options options{
       .limits = limits,
       .trusted_proxies = {},
@@ -90,8 +87,26 @@ api_fixture::api_fixture() {
           [this](std::string_view where, std::string_view what) {
             logged.push_back(std::string(where) + " | " + std::string(what));
           }};
-  routes = rest::api_routes(gateways, options);
-  descriptions = rest::api_descriptions(gateways, options);
+  routes = rest::api_routes(gateways(), options);
+  descriptions = rest::api_descriptions(gateways(), options);
+}
+
+rest::api_gateways api_fixture::gateways() {
+  return {monitors,
+          history,
+          incidents,
+          std::apply([](auto&... each) { return owned_gateways(each...); }, owned),
+          status_pages,
+          sessions,
+          users,
+          api_keys,
+          settings,
+          audit,
+          cluster,
+          storage,
+          backups,
+          public_pages,
+          events};
 }
 
 http::response api_fixture::call(http::method method, const std::string& target,

@@ -8,6 +8,7 @@
 #include "rest/handlers/api.hpp"
 #include "tests/support/gateways/fake_gateways.hpp"
 #include "tests/support/gateways/fake_incident_gateways.hpp"
+#include "tests/support/gateways/fake_owned_gateway.hpp"
 #include "tests/support/gateways/fake_status_page_gateway.hpp"
 #include "tests/support/virtual_clock.hpp"
 
@@ -30,7 +31,8 @@ class api_fixture {
   fake_monitor_gateway monitors;
   fake_history_gateway history;
   fake_incident_gateway incidents;
-  fake_incident_template_gateway incident_templates;
+  owned_specs::tuple_of<fake_owned_gateway> owned;
+  fake_owned_gateway<incident_template_spec>& incident_templates = std::get<0>(owned);
   fake_status_page_gateway status_pages;
   fake_session_gateway sessions;
   fake_user_gateway users;
@@ -50,6 +52,7 @@ class api_fixture {
   std::vector<rest::route_description> descriptions;
 
   api_fixture();
+  [[nodiscard]] rest::api_gateways gateways();
 
   /// Throws when an answer with success is not what the route's description says. A streamed body
   /// is read to its end, and has `(broken off)` there when it fails. REQUIRES: a route for it; the

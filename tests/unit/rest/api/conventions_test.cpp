@@ -232,8 +232,7 @@ BOOST_AUTO_TEST_CASE(of_two_limits_the_answer_tells_the_tighter_one) {
 BOOST_AUTO_TEST_CASE(the_source_is_found_behind_trusted_proxies_only) {
   const std::vector<cidr> proxies = {cidr::parse("10.0.0.0/8").value()};
   routes = rest::api_routes(
-      {monitors, history, incidents, incident_templates, status_pages, sessions, users, api_keys,
-       settings, audit, cluster, storage, backups, public_pages, events},
+      gateways(),
       {.limits = limits,
        .trusted_proxies = proxies,
        .metrics = [] { return std::string("x 1\n"); },

@@ -15,7 +15,7 @@
 #include "storage/store/cluster/settings_store.hpp"
 #include "storage/store/cluster/shard_store.hpp"
 #include "storage/store/incidents/incident_store.hpp"
-#include "storage/store/incidents/incident_template_store.hpp"
+#include "storage/store/owned/owned_store.hpp"
 #include "storage/store/incidents/outage_rows.hpp"
 #include "storage/store/monitors/monitor_store.hpp"
 #include "storage/store/monitors/transition_store.hpp"

@@ -190,7 +190,7 @@ void expect_sound_pages(const random_incidents& state) {
   std::map<account_id, uint32_t> counts;
   for (const auto& one : all_of(state, table::status_pages, decode<status_page>)) {
     const auto& spec = one.spec;
-    put(wanted, table::status_pages_by_name, status_page_name_key(one.account, spec.name, one.id));
+    put(wanted, table::status_pages_by_name, owned_name_key(one.account, spec.name, one.id));
     put(wanted, table::status_pages_by_slug, spec.slug, one.id.raw());
     for (const auto& domain : spec.domains)
       put(wanted, table::status_pages_by_domain, domain, one.id.raw());

@@ -22,8 +22,8 @@ struct founded : store_fixture {
   }
   [[nodiscard]] std::string names(const page& wanted) const {
     std::string all;
-    const auto listed = list_incident_templates(view(), owner.id, wanted).value();
-    for (const auto& one : listed.templates)
+    const auto listed = owned_store<incident_template_spec>::list(view(), owner.id, wanted).value();
+    for (const auto& one : listed.resources)
       all += one.spec.name + ' ';
     return all + std::to_string(listed.total);
   }
@@ -49,7 +49,7 @@ BOOST_FIXTURE_TEST_CASE(a_template_is_made_changed_and_deleted, founded) {
   wanted.updated_at = now;
   wanted.revision = last_index();
   BOOST_TEST((decode<incident_template>(applied.outcome.value()).value() == wanted));
-  BOOST_TEST((find_incident_template(view(), body.id).value() == wanted));
+  BOOST_TEST((owned_store<incident_template_spec>::find(view(), body.id).value() == wanted));
   const auto records = audit().size();
   BOOST_TEST(refusal(by_administrator(), update_incident_template{body.id, renamed("disk")}) == "");
   BOOST_TEST(audit().size() == records);
@@ -67,7 +67,7 @@ BOOST_FIXTURE_TEST_CASE(templates_are_listed_by_name, founded) {
 }
 
 BOOST_FIXTURE_TEST_CASE(an_account_has_so_many_templates_and_no_more, founded) {
-  for (uint32_t i = 0; i < incident_templates_per_account_max; ++i)
+  for (uint32_t i = 0; i < incident_template_spec::kind().per_account_max; ++i)
     BOOST_TEST(refusal(by_administrator(), creation("name")) == "");
   BOOST_TEST(refusal(by_administrator(), creation("name")) == "too_many_incident_templates");
 }

@@ -103,7 +103,7 @@ BOOST_AUTO_TEST_CASE(the_layout_of_the_keys_is_what_is_on_disk) {
              std::string(16, '\x11') + moment + std::string(16, '\x33'));
   BOOST_TEST(session_expiry_key(from_ms(258), session) == moment + std::string(16, '\x33'));
   BOOST_TEST(request_expiry_key(from_ms(258), request) == moment + std::string(16, '\x55'));
-  BOOST_TEST(monitor_name_key(account, "ab", monitor) ==
+  BOOST_TEST(owned_name_key(account, "ab", monitor) ==
              std::string(16, '\x22') + bytes({'a', 'b', 0}) + std::string(16, '\x44'));
   BOOST_TEST(monitor_activity_key(account, true, "ab", monitor) ==
              std::string(16, '\x22') + bytes({1, 'a', 'b', 0}) + std::string(16, '\x44'));
@@ -139,9 +139,9 @@ BOOST_AUTO_TEST_CASE(names_order_before_ids_and_a_prefix_before_what_continues_i
   const auto account = id_of<account_id>(1);
   const auto low = id_of<monitor_id>(1);
   const auto high = id_of<monitor_id>(0xff);
-  BOOST_TEST((monitor_name_key(account, "a", high) < monitor_name_key(account, "a ", low)));
-  BOOST_TEST((monitor_name_key(account, "a", high) < monitor_name_key(account, "ab", low)));
-  BOOST_TEST((monitor_name_key(account, "a", low) < monitor_name_key(account, "a", high)));
+  BOOST_TEST((owned_name_key(account, "a", high) < owned_name_key(account, "a ", low)));
+  BOOST_TEST((owned_name_key(account, "a", high) < owned_name_key(account, "ab", low)));
+  BOOST_TEST((owned_name_key(account, "a", low) < owned_name_key(account, "a", high)));
 }
 
 BOOST_AUTO_TEST_CASE(nothing_is_found_before_a_generation_is_live) {

@@ -1,0 +1,92 @@
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+
+#include "proto/fields/changes.hpp"
+#include "proto/vocabulary/ids.hpp"
+#include "proto/vocabulary/time.hpp"
+
+namespace statushive {
+
+// What an account owns, and people plainly list, create, show, change and delete. A new kind is a
+// struct with rows(), kind() and validate(); store, routes, documents and commands follow from it.
+
+/// What people, the API and statushivectl call a kind, and what its verbs do. Points only to
+/// constants.
+struct owned_kind {
+  std::string_view noun;        ///< `incident template`
+  std::string_view collection;  ///< `/api/incident-templates`
+  std::string_view one;         ///< The member of an answer with one of them: `incident_template`.
+  std::string_view many;        ///< With a list of them: `incident_templates`.
+  std::string_view full;        ///< Why an account gets no more: `too_many_incident_templates`.
+  uint32_t per_account_max = 0;
+
+  translation group;  ///< As headings of the documents.
+  translation lists;
+  translation creates;
+  translation shows;
+  translation updates;
+  translation deletes;
+};
+
+template <class Spec>
+concept owned_spec = is_record<Spec> && requires(const Spec& spec) {
+  { Spec::kind() } -> std::same_as<const owned_kind&>;
+  { validate(spec) } -> std::same_as<result<void>>;
+  { spec.name } -> std::convertible_to<std::string_view>;
+};
+
+/// A `Spec` that an account owns.
+template <class Spec>
+struct owned_resource {
+  strong_id<Spec> id;
+  account_id account;
+  Spec spec;
+  timestamp created_at;
+  timestamp updated_at;
+  uint64_t revision = 0;  ///< Log index of the last change.
+
+  static const record& rows() {
+    return record::numbered<"owned resource", &owned_resource::id, &owned_resource::account,
+                            &owned_resource::spec, &owned_resource::created_at,
+                            &owned_resource::updated_at, &owned_resource::revision>();
+  }
+  friend bool operator==(const owned_resource&, const owned_resource&) = default;
+};
+
+// Its commands.
+
+template <class Spec>
+struct create_owned {
+  strong_id<Spec> id;
+  account_id account;
+  Spec spec;
+
+  static const record& rows() {
+    return record::numbered<"creation", &create_owned::id, &create_owned::account,
+                            &create_owned::spec>();
+  }
+  friend bool operator==(const create_owned&, const create_owned&) = default;
+};
+
+template <class Spec>
+struct update_owned {
+  strong_id<Spec> id;
+  changes<Spec> patch;
+
+  static const record& rows() {
+    return record::numbered<"change", &update_owned::id, &update_owned::patch>();
+  }
+  friend bool operator==(const update_owned&, const update_owned&) = default;
+};
+
+template <class Spec>
+struct delete_owned {
+  strong_id<Spec> id;
+
+  static const record& rows() { return record::numbered<"deletion", &delete_owned::id>(); }
+  friend bool operator==(const delete_owned&, const delete_owned&) = default;
+};
+
+}  // namespace statushive
