@@ -290,7 +290,7 @@ class running_node final : public node {
                                 std::chrono::nanoseconds took) {
       metrics_->observe(asked, route, status, took);
     };
-    server_.emplace(api_routes(api, options), http::limits{},
+    server_.emplace(api_routes(api, options), http::limits{.proxies = config_.trusted_proxy},
                     http::server::hooks{render_failure, log, api_filter(api.settings, observe)});
     auto port = server_->start(config_.http);
     if (!port) return port.failure();

@@ -31,6 +31,14 @@ body_framing framing_of(bool is_streamed, bool is_http_1_0) {
   return is_http_1_0 ? body_framing::until_close : body_framing::chunked;
 }
 
+std::chrono::milliseconds idle_timeout_for(const std::string& peer_address, const limits& bounds) {
+  const auto peer = ip_address::parse(peer_address);
+  const bool is_proxy = peer && std::ranges::any_of(bounds.proxies, [&](const cidr& range) {
+                          return range.contains(*peer);
+                        });
+  return is_proxy ? bounds.proxy_idle_timeout : bounds.idle_timeout;
+}
+
 /// Makes the close a reset. To a client that reads until the connection ends, an orderly end would
 /// look like success.
 void reset_at_close(int fd) {
@@ -44,6 +52,7 @@ connection::connection(int fd, uint64_t id, std::string peer_address, worker_con
     : fd_(fd),
       id_(id),
       peer_address_(std::move(peer_address)),
+      idle_timeout_(idle_timeout_for(peer_address_, worker.app->bounds())),
       worker_(worker),
       app_(*worker.app),
       parser_(app_.bounds()),
@@ -383,8 +392,7 @@ void connection::on_tick() {
   switch (phase_) {
     case phase::idle:
       if (wants_turn_) break;
-      if (app_.is_draining() ||
-          in_phase > (served_any_ ? bounds.idle_timeout : bounds.header_timeout))
+      if (app_.is_draining() || in_phase > (served_any_ ? idle_timeout_ : bounds.header_timeout))
         close();
       break;
     case phase::receiving:

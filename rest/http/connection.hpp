@@ -62,6 +62,10 @@ class connection {
   [[nodiscard]] interest wanted() const;
   [[nodiscard]] bool wants_turn() const { return wants_turn_ && phase_ != phase::closed; }
   [[nodiscard]] bool is_closed() const { return phase_ == phase::closed; }
+  /// Since when nobody has asked for anything; nothing while a request is on its way.
+  [[nodiscard]] std::optional<std::chrono::steady_clock::time_point> idle_since() const {
+    return phase_ == phase::idle && !wants_turn_ ? std::optional(since_) : std::nullopt;
+  }
   [[nodiscard]] uint64_t id() const { return id_; }
 
  private:
@@ -97,6 +101,7 @@ class connection {
   const int fd_;
   const uint64_t id_;
   const std::string peer_address_;
+  const std::chrono::milliseconds idle_timeout_;
   worker_context& worker_;
   service& app_;
 

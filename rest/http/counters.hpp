@@ -15,6 +15,7 @@ struct counters {
   std::atomic<uint64_t> overloads{0};
   std::atomic<uint64_t> dropped_answers{0};
   std::atomic<uint64_t> refused_connections{0};
+  std::atomic<uint64_t> replaced_connections{0};
   std::atomic<long> streams{0};
   std::atomic<long> live_streams{0};
   std::atomic<uint64_t> refused_streams{0};

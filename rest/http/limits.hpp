@@ -2,6 +2,9 @@
 
 #include <chrono>
 #include <cstddef>
+#include <vector>
+
+#include "proto/vocabulary/network.hpp"
 
 namespace statushive::http {
 
@@ -13,7 +16,8 @@ struct limits {
   size_t target_bytes_max = 4096;   ///< 414.
   size_t headers_max = 100;         ///< 431.
   size_t body_bytes_max = 1 << 20;  ///< After de-chunking: 413.
-  /// More connections are closed unanswered. The server lowers it to three quarters of the file
+  /// For one more, the connection closes that has been idle for longest; where none is, the new one
+  /// does, unanswered. The server lowers it to three quarters of the file
   /// descriptors that the process may open, because the acceptor spins when these run out.
   size_t connections_max = 10'000;
   /// Connections with a streamed body that may wait for ever; one more is answered with 503
@@ -31,8 +35,12 @@ struct limits {
       10'000};  ///< 408; a connection that never sent a byte just closes.
   std::chrono::milliseconds body_timeout{30'000};     ///< 408.
   std::chrono::milliseconds handler_timeout{30'000};  ///< 503 `handler_timeout`.
-  std::chrono::milliseconds idle_timeout{
-      65'000};  ///< Between requests. Longer than a proxy's, so that it closes.
+  std::chrono::milliseconds idle_timeout{65'000};     ///< Between requests.
+  /// The same for connections from `proxies`, which must be the ones that close: a request that
+  /// meets the node's close is a 502 to the visitor. Google's load balancers keep a connection for
+  /// 600 s (cloud.google.com/load-balancing/docs/https/request-distribution).
+  std::chrono::milliseconds proxy_idle_timeout{620'000};
+  std::vector<cidr> proxies{};
   /// In which a client takes at least write_progress_bytes of an answer, or the rest of it; else
   /// the connection closes.
   std::chrono::milliseconds write_timeout{30'000};

@@ -199,16 +199,16 @@ void request_parser::on_request_line(std::string_view line) {
 }
 
 bool request_parser::parse_version(std::string_view version) {
-  facts_.is_http_1_0 = version == "HTTP/1.0";
-  if (facts_.is_http_1_0 || version == "HTTP/1.1") return true;
   const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
   const bool is_well_formed = version.size() == 8 && version.starts_with("HTTP/") &&
                               is_digit(version[5]) && version[6] == '.' && is_digit(version[7]);
-  if (is_well_formed) {
-    fail(505, "version_not_supported", "Only HTTP/1.1 and HTTP/1.0 are spoken here.");
-  } else {
+  if (!is_well_formed) {
     fail_bad("The protocol version is malformed.");
+    return false;
   }
+  facts_.is_http_1_0 = version[7] == '0';
+  if (version[5] == '1') return true;  // A later 1.x is read as 1.1 (RFC 9110, 2.5).
+  fail(505, "version_not_supported", "Only HTTP/1.1 and HTTP/1.0 are spoken here.");
   return false;
 }
 

@@ -104,6 +104,7 @@ class server::state {
     now.overloads = counts.overloads;
     now.dropped_answers = counts.dropped_answers;
     now.refused_connections = counts.refused_connections;
+    now.replaced_connections = counts.replaced_connections;
     now.streams = counts.streams;
     now.live_streams = counts.live_streams;
     now.refused_streams = counts.refused_streams;
@@ -163,7 +164,7 @@ server::statistics server::counters() const {
 const figure_rows<server::statistics> server::statistics::figures = {
     {&statistics::connections, "statushive_http_connections", "Open connections."},
     {&statistics::connections_max, "statushive_http_connections_max",
-     "Open connections beyond which new ones are closed unanswered."},
+     "Open connections beyond which idle ones make room for new ones."},
     {&statistics::in_flight, "statushive_http_requests_in_flight",
      "Requests whose answer is being made."},
     {&statistics::bad_requests, "statushive_http_bad_requests_total",
@@ -176,6 +177,8 @@ const figure_rows<server::statistics> server::statistics::figures = {
      "Answers that found their connection gone."},
     {&statistics::refused_connections, "statushive_http_refused_connections_total",
      "Connections closed unanswered because too many were open or the node stops."},
+    {&statistics::replaced_connections, "statushive_http_replaced_connections_total",
+     "Idle connections closed because others needed their place."},
     {&statistics::pending_input_bytes, "statushive_http_pending_bytes",
      "Bytes held for requests that are not yet answered (in) and for answers that are not yet "
      "taken (out).",

@@ -110,6 +110,7 @@ class server {
     uint64_t overloads = 0;        ///< Requests and answers given up for `pending_*_bytes_max`.
     uint64_t dropped_answers = 0;  ///< For connections that were gone, or after a time-out.
     uint64_t refused_connections = 0;
+    uint64_t replaced_connections = 0;  ///< Idle ones that made room for others.
     long streams = 0;              ///< Bodies that are being made while they are sent.
     long live_streams = 0;         ///< Those of them that may wait for ever.
     uint64_t refused_streams = 0;  ///< Because of live_streams_max.

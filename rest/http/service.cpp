@@ -77,7 +77,6 @@ bool service::admit_connection() {
   const auto now_open = counts_->connections.fetch_add(1, std::memory_order_relaxed) + 1;
   if (!is_draining() && now_open <= static_cast<long>(bounds_.connections_max)) return true;
   release_connection();
-  count(counts_->refused_connections);
   return false;
 }
 

@@ -36,7 +36,7 @@ class service {
   /// Never throws.
   void log(std::string_view where, std::string_view what) const noexcept;
 
-  /// False when there are too many or the server drains; then the caller closes it.
+  /// False when there are too many or the server drains.
   [[nodiscard]] bool admit_connection();
   void release_connection();
   /// For one more body that may wait for ever. Counts when there is none.

@@ -166,9 +166,33 @@ void worker::adopt(const std::shared_ptr<Pistache::Tcp::Peer>& peer) {
   const auto id = (static_cast<uint64_t>(++generation_) << 32) | static_cast<uint32_t>(fd);
   auto& at = connections_[fd];
   at.link = std::make_unique<connection>(fd, id, address_of(*peer), context_);
-  at.is_admitted = context_.app->admit_connection();
-  if (!at.is_admitted) at.link->close();
+  at.is_admitted = context_.app->admit_connection() || take_idle_place();
+  if (!at.is_admitted) {
+    count(context_.app->counts().refused_connections);
+    at.link->close();
+  }
   fresh_.push_back(fd);
+}
+
+/// Ends the connection that has been idle for longest, for a new one to have its place. False when
+/// none of this worker's is, or the server stops.
+bool worker::take_idle_place() {
+  if (context_.app->is_draining()) return false;
+  std::optional<std::chrono::steady_clock::time_point> longest;
+  auto found = connections_.end();
+  for (auto one = connections_.begin(); one != connections_.end(); ++one) {
+    const auto since = one->second.link->idle_since();
+    if (!one->second.is_admitted || !since || (longest && *since >= *longest)) continue;
+    longest = since;
+    found = one;
+  }
+  if (found == connections_.end()) return false;
+  auto& [fd, at] = *found;
+  at.link->close();
+  at.is_admitted = false;
+  doom(fd, at);
+  count(context_.app->counts().replaced_connections);
+  return true;
 }
 
 template <class Call>

@@ -44,6 +44,7 @@ class worker final : public Pistache::Tcp::Transport {
   void poke_accept_queue();
   void deliver_answers();
   [[nodiscard]] static bool deliver(queued_answer&& item, connection& to);
+  [[nodiscard]] bool take_idle_place();
   void take_turns();
   void sweep();
   void update_time();

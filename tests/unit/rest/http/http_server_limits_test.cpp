@@ -175,21 +175,72 @@ BOOST_AUTO_TEST_CASE(a_client_that_does_not_close_after_the_last_answer_is_close
   BOOST_TEST(eventually(5s, [&] { return serving.server().counters().connections == 0; }));
 }
 
-BOOST_AUTO_TEST_CASE(connections_above_the_cap_are_closed) {
+BOOST_AUTO_TEST_CASE(a_proxy_keeps_its_idle_connections_for_a_time_of_its_own) {
+  auto bounds = with(&limits::proxy_idle_timeout, 100ms);
+  bounds.proxies = {cidr::parse("127.0.0.0/8").value()};
+  test_server serving(bounds);
+  raw_http client(serving.port());
+  BOOST_TEST(client.exchange(get("/")).status == 200);
+  BOOST_TEST(client.has_closed());
+
+  bounds = with(&limits::idle_timeout, 100ms);
+  bounds.proxies = {cidr::parse("10.0.0.0/8").value(), cidr::parse("::1").value()};
+  test_server public_server(bounds);
+  raw_http stranger(public_server.port());
+  BOOST_TEST(stranger.exchange(get("/")).status == 200);
+  BOOST_TEST(stranger.has_closed());
+  // Google Cloud's load balancers keep them for 600 s.
+  BOOST_TEST((limits().proxy_idle_timeout > 600s));
+}
+
+/// Open connections, each with an answer behind it.
+std::vector<std::unique_ptr<raw_http>> served_clients(const test_server& by, int count) {
+  std::vector<std::unique_ptr<raw_http>> clients;
+  for (int i = 0; i < count; ++i) {
+    clients.push_back(std::make_unique<raw_http>(by.port()));
+    BOOST_TEST(clients.back()->exchange(get("/")).status == 200);
+  }
+  return clients;
+}
+
+BOOST_AUTO_TEST_CASE(above_the_cap_a_connection_takes_the_place_of_the_one_idle_for_longest) {
+  limits bounds;
+  bounds.connections_max = 3;
+  bounds.workers = 1;
+  test_server serving(bounds);
+  const auto clients = served_clients(serving, 3);
+  BOOST_TEST(clients[0]->exchange(get("/")).status == 200);
+  raw_http fourth(serving.port());
+  BOOST_TEST(fourth.exchange(get("/")).status == 200);
+  BOOST_TEST(clients[1]->has_closed());
+  BOOST_TEST(clients[0]->exchange(get("/")).status == 200);
+  raw_http fifth(serving.port());
+  BOOST_TEST(fifth.exchange(get("/")).status == 200);
+  BOOST_TEST(clients[2]->has_closed());
+  BOOST_TEST(fourth.exchange(get("/")).status == 200);
+  const auto now = serving.server().counters();
+  BOOST_TEST(now.replaced_connections == 2u);
+  BOOST_TEST(now.refused_connections == 0u);
+  BOOST_TEST(now.connections == 3);
+}
+
+BOOST_AUTO_TEST_CASE(above_the_cap_of_busy_connections_new_ones_are_closed) {
   limits bounds;
   bounds.connections_max = 3;
   test_server serving(bounds);
-  std::vector<std::unique_ptr<raw_http>> clients;
-  for (int i = 0; i < 3; ++i) {
-    clients.push_back(std::make_unique<raw_http>(serving.port()));
-    BOOST_TEST(clients.back()->exchange(get("/")).status == 200);
-  }
+  const auto clients = served_clients(serving, 3);
+  for (const auto& client : clients)
+    client->send(get("/hold"));
+  BOOST_REQUIRE(eventually(5s, [&] { return serving.held().size() == 3; }));
   raw_http refused(serving.port());
   BOOST_TEST(refused.has_closed());
   BOOST_TEST(serving.server().counters().refused_connections == 1u);
-  clients.pop_back();
+  serving.held()[0].send(text("done"));
+  BOOST_TEST(clients[0]->receive().body == "done");
+  clients[0]->close();
   BOOST_TEST(
       eventually(5s, [&] { return raw_http(serving.port()).exchange(get("/")).status == 200; }));
+  BOOST_TEST(serving.server().counters().replaced_connections == 0u);
 }
 
 BOOST_AUTO_TEST_CASE(an_answer_may_come_from_another_thread) {
