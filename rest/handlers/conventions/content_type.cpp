@@ -40,22 +40,22 @@ bool is_json_type(std::string_view type) {
   return true;
 }
 
-bool is_form_type(std::string_view type) {
-  return equals_ignoring_case(trimmed(type.substr(0, type.find(';'))),
-                              "application/x-www-form-urlencoded");
+/// What clients claim of any text when nobody chose a type: curl -d and axios the first, fetch()
+/// the second.
+bool is_unchosen_type(std::string_view type) {
+  type = trimmed(type.substr(0, type.find(';')));
+  return equals_ignoring_case(type, "application/x-www-form-urlencoded") ||
+         equals_ignoring_case(type, "text/plain");
 }
 
 }  // namespace
 
-result<void> check_content_type(content_types allowed, const http::request& request) {
+result<void> check_content_type(const http::request& request) {
   const auto types = request.all_headers("content-type");
-  if (types.size() == 1) {
-    if (is_json_type(types.front())) return {};
-    if (allowed == content_types::json_or_form && is_form_type(types.front())) return {};
-  }
-  const auto given = types.empty()      ? "missing"
-                     : types.size() > 1 ? "there twice"
-                                        : json_value(std::string(types.front())).summary();
+  if (types.empty()) return {};
+  const auto type = types.front();
+  if (types.size() == 1 && (is_json_type(type) || is_unchosen_type(type))) return {};
+  const auto given = types.size() > 1 ? "there twice" : json_value(std::string(type)).summary();
   return error(errc::invalid_argument, std::string(unsupported_media_type),
                "Content-Type is " + given + ", allowed is application/json");
 }

@@ -11,9 +11,6 @@ namespace statushive::rest {
 namespace {
 
 constexpr std::string_view any_origin = "*";
-constexpr std::string_view taken_headers =
-    "Authorization, Content-Type, apikey, If-Match, Idempotency-Key, X-Index, X-Request-Id, "
-    "X-Client-Info, X-Supabase-Api-Version";  // Supabase's client sends the last two.
 constexpr std::string_view shown_headers =
     "Content-Disposition, ETag, Location, Retry-After, X-Index, X-Request-Id, X-Staleness-Ms, "
     "RateLimit-Limit, RateLimit-Remaining, RateLimit-Reset";
@@ -45,6 +42,15 @@ std::optional<std::string> preflight_methods(const http::request& request,
   return allow == answer.headers.end() ? std::nullopt : std::optional(allow->second);
 }
 
+/// Whatever the page wants to send, as the question lists it. What an admitted page may do is up to
+/// its token, and a list of ours would always lack the header of somebody's next library.
+std::string wanted_headers(const http::request& request) {
+  std::string all;
+  for (const auto list : request.all_headers("access-control-request-headers"))
+    all.append(all.empty() ? "" : ", ").append(list);
+  return all;
+}
+
 }  // namespace
 
 void add_cors_headers(const settings& current, const http::request& request,
@@ -60,7 +66,9 @@ void add_cors_headers(const settings& current, const http::request& request,
   add("Access-Control-Allow-Origin", *origin);
   if (!methods) return add("Access-Control-Expose-Headers", shown_headers);
   add("Access-Control-Allow-Methods", *methods);
-  add("Access-Control-Allow-Headers", taken_headers);
+  if (const auto headers = wanted_headers(request); !headers.empty()) {
+    add("Access-Control-Allow-Headers", headers);
+  }
   add("Access-Control-Max-Age", preflight_seconds);
 }
 

@@ -20,8 +20,18 @@ std::string retry_after(int status, const error& why) {
   return std::to_string(std::max<int64_t>(1, why.retry_after()->count()));
 }
 
+/// What WWW-Authenticate asks for (RFC 6750, 3); empty where no other token would help.
+std::string challenge_of(int status, std::string_view reason) {
+  const std::string challenge = "Bearer realm=\"statushive\"";
+  if (reason == "invalid_token") return challenge + ", error=\"invalid_token\"";
+  if (reason == "scope_missing") return challenge + ", error=\"insufficient_scope\"";
+  return status == 401 ? challenge : "";
+}
+
 void add_headers_of_status(http::response& to, const error& why) {
-  if (to.status == 401) to.headers.emplace_back("WWW-Authenticate", "Bearer");
+  if (auto challenge = challenge_of(to.status, why.reason()); !challenge.empty()) {
+    to.headers.emplace_back("WWW-Authenticate", std::move(challenge));
+  }
   // What may have happened must not be asked for again unseen, as clients do that obey Retry-After.
   const bool invites_retry = why.code() != errc::deadline_exceeded;
   if (to.status == 429 || (to.status == 503 && invites_retry)) {

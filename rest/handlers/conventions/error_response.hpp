@@ -20,10 +20,10 @@ inline constexpr int internal_status = 500;
 [[nodiscard]] int status_of(const error& why);
 
 /// `{"error", "code", "field"?, "hint"?, "limit"?: {"name", "allowed", "used"}}` with the headers
-/// that belong to the status: WWW-Authenticate for 401, Retry-After for 429 and 503 (the error's
-/// own wait, or a usual one), but not where the outcome is unknown (deadline_exceeded). Of defects
-/// of ours clients learn only that they happened. OAuth's form (RFC 6749, 5.2) is
-/// `{"error":"invalid_grant","error_description","code"}`.
+/// that belong to the status: WWW-Authenticate for 401 and a missing scope, Retry-After for 429 and
+/// 503 (the error's own wait, or a usual one), but not where the outcome is unknown
+/// (deadline_exceeded). Of defects of ours clients learn only that they happened. OAuth's form (RFC
+/// 6749, 5.2) is `{"error":"invalid_grant","error_description","code"}`.
 [[nodiscard]] http::response error_response(const error& why);
 
 inline constexpr std::string_view event_stream_content_type = "text/event-stream";

@@ -8,7 +8,6 @@
 #include <vector>
 
 #include "proto/model/command.hpp"
-#include "rest/handlers/conventions/answer.hpp"
 #include "rest/http/syntax.hpp"
 
 namespace statushive::rest {
@@ -35,40 +34,38 @@ bool is_tag_character(char c) {
   return byte == 0x21 || (byte >= 0x23 && byte != 0x7f);
 }
 
-struct entity_tag_text {
-  bool is_weak = false;
-  std::string_view quoted;  ///< With its quotes.
-};
-
-/// The entity tag at the front (RFC 9110, 8.8.3); takes it off `rest`.
-std::optional<entity_tag_text> take_tag(std::string_view& rest) {
-  entity_tag_text tag;
-  tag.is_weak = rest.starts_with("W/");
-  if (tag.is_weak) rest.remove_prefix(2);
+/// What the entity tag at the front has in its quotes (RFC 9110, 8.8.3); takes it off `rest`.
+std::optional<std::string_view> take_tag(std::string_view& rest) {
+  if (rest.starts_with("W/")) rest.remove_prefix(2);
   if (!rest.starts_with('"')) return {};
   const auto end = rest.find('"', 1);
   if (end == std::string_view::npos) return {};
   const auto opaque = rest.substr(1, end - 1);
   if (!std::all_of(opaque.begin(), opaque.end(), is_tag_character)) return {};
-  tag.quoted = rest.substr(0, end + 1);
   rest.remove_prefix(end + 1);
-  return tag;
+  return opaque;
 }
 
-/// The revision that the tag names, if it is one that entity_tag() writes.
-std::optional<uint64_t> revision_of(const entity_tag_text& tag) {
-  if (tag.is_weak) return {};
-  const auto digits = tag.quoted.substr(1, tag.quoted.size() - 2);
+/// The revision that the tag names, if it is one that entity_tag() writes. It says the same
+/// whatever the coding of the answer was, so a proxy that compressed it may have made the tag weak
+/// (nginx), or put the coding's name behind it (`17-gzip`: Apache's mod_deflate, Caddy).
+std::optional<uint64_t> revision_of(std::string_view tag) {
+  const auto digits = tag.substr(0, tag.find('-'));
+  const auto coding = tag.substr(digits.size());
+  const auto is_of_name = [](char c) { return c == '-' || (c >= 'a' && c <= 'z'); };
   uint64_t revision = 0;
   const auto [end, status] =
       std::from_chars(digits.data(), digits.data() + digits.size(), revision);
-  if (status != std::errc() || entity_tag(revision) != tag.quoted) return {};
+  if (status != std::errc() || std::to_string(revision) != digits ||
+      !std::ranges::all_of(coding, is_of_name)) {
+    return {};
+  }
   return revision;
 }
 
 /// One header's list, in which elements may be empty (RFC 9110, 5.6.1).
-result<std::vector<entity_tag_text>> parse_tags(std::string_view list) {
-  std::vector<entity_tag_text> tags;
+result<std::vector<std::string_view>> parse_tags(std::string_view list) {
+  std::vector<std::string_view> tags;
   for (;;) {
     list = trimmed(list);
     if (!list.empty() && list.front() != ',') {
@@ -89,7 +86,7 @@ result<std::optional<std::vector<uint64_t>>> expected_revisions(const http::requ
   if (headers.size() == 1 && trimmed(headers.front()) == "*") {
     return std::optional<std::vector<uint64_t>>();
   }
-  std::vector<entity_tag_text> tags;
+  std::vector<std::string_view> tags;
   for (const auto header : headers) {
     const auto more = parse_tags(header);
     if (!more) return more.failure();
@@ -101,7 +98,7 @@ result<std::optional<std::vector<uint64_t>>> expected_revisions(const http::requ
                                         std::to_string(entity_tags_max) + " are allowed");
   }
   std::vector<uint64_t> revisions;
-  for (const auto& tag : tags) {
+  for (const auto tag : tags) {
     if (const auto revision = revision_of(tag)) revisions.push_back(*revision);
   }
   return std::optional(std::move(revisions));

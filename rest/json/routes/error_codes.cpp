@@ -80,7 +80,7 @@ constexpr auto codes = std::to_array<error_code>({
 
     {"body_too_large", 413, "The body is over the limit of 1 MiB."},
     {"target_too_long", 414, "Path and query are too long."},
-    {"unsupported_media_type", 415, "The body's `Content-Type` is not `application/json`."},
+    {"unsupported_media_type", 415, "The body's `Content-Type` names something else than JSON."},
     {"expectation_failed", 417, "The header `Expect` asks for something unknown."},
 
     {"monitor_numbers_used_up", 429, "The cluster has created as many monitors as it ever can."},

@@ -36,10 +36,6 @@ struct body_declaration {
   bool is_optional = false;
 };
 
-/// Which content types a body may claim. `form` admits the one that curl sends unless told
-/// otherwise.
-enum class content_types : uint8_t { json, json_or_form };
-
 /// What a route answers when it succeeds. Not JSON: `fields` is empty and `content_type` says what.
 struct answer_declaration {
   int status = 200;
@@ -67,7 +63,6 @@ struct route_description {
   std::string_view summary;  ///< One sentence, in English.
   std::vector<field> query = {};
   std::vector<body_declaration> bodies = {};
-  content_types types = content_types::json;
   answer_declaration answer = {};
   statushive::rest::conditions conditions = conditions::none;
   bool has_etag = false;  ///< The answer's header ETag names the resource's revision.

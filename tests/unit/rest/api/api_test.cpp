@@ -32,6 +32,8 @@ const std::vector<expected_route> expected_routes = {
     {get, "/fr/docs", access::open},
     {post, "/auth/v1/token", access::open},
     {post, "/auth/v1/logout", access::session},
+    {get, "/auth/v1/user", access::read},
+    {get, "/api/token-keys", access::open},
     {get, "/api/me", access::read},
     {post, "/api/me/password", access::session},
     {get, "/api/monitors", access::read},
@@ -157,7 +159,10 @@ BOOST_AUTO_TEST_CASE(no_route_but_the_open_ones_answers_without_a_valid_token) {
     for (const auto* token : {"", "expired-token"}) {
       const auto answer = call(route.method, target_of(route), {.token = token});
       BOOST_TEST((answer.status == 401) == (route.needs != access::open), route.pattern);
-      if (answer.status == 401) BOOST_TEST(header_of(answer, "WWW-Authenticate") == "Bearer");
+      if (answer.status != 401) continue;
+      const std::string realm = "Bearer realm=\"statushive\"";
+      BOOST_TEST(header_of(answer, "WWW-Authenticate") ==
+                 (*token == '\0' ? realm : realm + ", error=\"invalid_token\""));
     }
   }
   BOOST_TEST(gateway_calls() == 0);
@@ -223,7 +228,7 @@ BOOST_AUTO_TEST_CASE(a_malformed_id_is_not_found_whatever_the_body_is) {
   BOOST_TEST(gateway_calls() == 0);
 }
 
-BOOST_AUTO_TEST_CASE(a_body_must_say_that_it_is_json) {
+BOOST_AUTO_TEST_CASE(a_body_must_not_say_that_it_is_something_else_than_json) {
   monitors.change_answer = sample_monitor();
   const auto status = [&](std::optional<std::string> type) {
     return call(put, one, {.body = R"({"active":false})", .content_type = std::move(type)}).status;
@@ -232,17 +237,22 @@ BOOST_AUTO_TEST_CASE(a_body_must_say_that_it_is_json) {
        {"application/json", "Application/JSON", "application/json; charset=utf-8",
         "application/json;charset=\"UTF-8\"", "application/json; x=y",
         "application/json; charset=utf-8; x=y", "application/json ; x=\"a;charset=b\" ;y=z;",
-        R"(application/json; x="\";charset=b"; charset=UTF-8)"}) {
+        R"(application/json; x="\";charset=b"; charset=UTF-8)",
+        // What curl -d, axios and fetch() send unless told otherwise.
+        "application/x-www-form-urlencoded", "Application/X-WWW-Form-Urlencoded; charset=UTF-8",
+        "text/plain;charset=UTF-8"}) {
     BOOST_TEST(status(type) == 200, type);
   }
   for (const auto* type :
-       {"application/x-www-form-urlencoded", "text/plain", "application/jsonp", "",
-        "application/json; charset=iso-8859-1", "application/json/x",
-        "application/json; x=y; Charset=latin1", "application/json; charset=utf-8; charset=latin1",
-        "application/json; charset", "application/json; charset=utf-8x"}) {
+       {"application/x-www-form-urlencodedx", "text/html", "multipart/form-data",
+        "application/jsonp", "", "application/octet-stream", "application/json; charset=iso-8859-1",
+        "application/json/x", "application/json; x=y; Charset=latin1",
+        "application/json; charset=utf-8; charset=latin1", "application/json; charset",
+        "application/json; charset=utf-8x"}) {
     BOOST_TEST(status(type) == 415, type);
   }
-  BOOST_TEST(status(std::nullopt) == 415);
+  // Python's requests sends none with a text.
+  BOOST_TEST(status(std::nullopt) == 200);
   const auto answer = call(post, "/api/monitors", {.body = "{}", .content_type = "text/xml"});
   BOOST_TEST(answer.body ==
              R"({"error":"Content-Type is \"text/xml\", allowed is application/json",)"

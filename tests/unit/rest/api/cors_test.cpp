@@ -121,13 +121,35 @@ BOOST_AUTO_TEST_CASE(a_preflight_learns_methods_and_headers) {
   BOOST_TEST(answer.status == 204);
   BOOST_TEST(allowed(answer) == page);
   BOOST_TEST(answer.header("Access-Control-Allow-Methods") == "GET, HEAD, PUT, DELETE, OPTIONS");
-  BOOST_TEST(
-      answer.header("Access-Control-Allow-Headers") ==
-      "Authorization, Content-Type, apikey, If-Match, Idempotency-Key, X-Index, X-Request-Id, "
-      "X-Client-Info, X-Supabase-Api-Version");
+  BOOST_TEST(answer.header("Access-Control-Allow-Headers") == "authorization,if-match");
   BOOST_TEST(answer.header("Access-Control-Max-Age") == "600");
   BOOST_TEST(answer.header("Access-Control-Expose-Headers") == "");
   BOOST_TEST(answer.header("Vary") == "Origin");
+}
+
+/// Each that a route reads, and what clients send beside them: Supabase's, those of events,
+/// tracing.
+BOOST_AUTO_TEST_CASE(a_preflight_lets_every_header_through) {
+  allow({page});
+  for (const auto* name :
+       {"authorization", "content-type", "apikey", "if-match", "idempotency-key", "x-index",
+        "x-request-id", "last-event-id", "cache-control", "accept-language", "if-none-match",
+        "x-client-info", "x-supabase-api-version", "traceparent", "sentry-trace"}) {
+    const auto answer = ask_from(page, "OPTIONS /api/events",
+                                 "Access-Control-Request-Method: GET\r\n"
+                                 "Access-Control-Request-Headers: " +
+                                     std::string(name) + "\r\n");
+    BOOST_TEST(answer.header("Access-Control-Allow-Headers") == name);
+  }
+  const auto two_lines = ask_from(page, "OPTIONS /api/events",
+                                  "Access-Control-Request-Method: GET\r\n"
+                                  "Access-Control-Request-Headers: apikey\r\n"
+                                  "Access-Control-Request-Headers: x-index\r\n");
+  BOOST_TEST(two_lines.header("Access-Control-Allow-Headers") == "apikey, x-index");
+  const auto simple =
+      ask_from(page, "OPTIONS /api/events", "Access-Control-Request-Method: GET\r\n");
+  BOOST_TEST(simple.header("Access-Control-Allow-Headers") == "");
+  BOOST_TEST(simple.header("Access-Control-Allow-Methods") != "");
 }
 
 BOOST_AUTO_TEST_CASE(a_preflight_needs_no_apikey_and_a_stranger_s_learns_nothing) {

@@ -92,11 +92,19 @@ BOOST_AUTO_TEST_CASE(a_limit_of_the_plan_is_told_in_numbers) {
   BOOST_TEST(is_golden("plan_limit", answer.body));
 }
 
-BOOST_AUTO_TEST_CASE(only_who_is_unknown_is_asked_to_authenticate) {
-  BOOST_TEST(header_of(error_response({errc::unauthenticated, "invalid_token", "no"}),
-                       "WWW-Authenticate") == "Bearer");
-  BOOST_TEST(header_of(error_response({errc::permission_denied, "role_too_low", "no"}),
-                       "WWW-Authenticate") == "");
+BOOST_AUTO_TEST_CASE(a_challenge_tells_whether_another_token_would_help) {
+  const auto challenge = [](errc code, const char* reason) {
+    return header_of(error_response({code, reason, "no"}), "WWW-Authenticate");
+  };
+  const std::string realm = "Bearer realm=\"statushive\"";
+  BOOST_TEST(challenge(errc::unauthenticated, "missing_token") == realm);
+  BOOST_TEST(challenge(errc::unauthenticated, "missing_apikey") == realm);
+  BOOST_TEST(challenge(errc::unauthenticated, "invalid_token") ==
+             realm + ", error=\"invalid_token\"");
+  BOOST_TEST(challenge(errc::permission_denied, "scope_missing") ==
+             realm + ", error=\"insufficient_scope\"");
+  for (const auto* reason : {"role_too_low", "not_owner", "plan_limit"})
+    BOOST_TEST(challenge(errc::permission_denied, reason) == "");
 }
 
 BOOST_AUTO_TEST_CASE(a_defect_of_ours_shows_nothing_of_its_cause) {

@@ -57,11 +57,17 @@ BOOST_AUTO_TEST_CASE(if_match_lists_revisions_as_etags_name_them) {
   BOOST_TEST(expected({"\"18446744073709551615\""}) == "of 18446744073709551615");
 }
 
-BOOST_AUTO_TEST_CASE(tags_that_are_weak_or_foreign_match_no_revision) {
-  BOOST_TEST(expected({"W/\"17\""}) == "of");
-  BOOST_TEST(expected({"W/\"17\", \"18\""}) == "of 18");
-  for (const auto* foreign : {"\"abc\"", "\"\"", "\"017\"", "\"+17\"", "\"-1\"", "\"1 7\"x",
-                              "\"17.0\"", "\"18446744073709551616\"", "\"0x11\"", "\"a,b\""}) {
+BOOST_AUTO_TEST_CASE(tags_that_a_compressing_proxy_changed_still_name_their_revision) {
+  BOOST_TEST(expected({"W/\"17\""}) == "of 17");
+  BOOST_TEST(expected({"W/\"17\", \"18\""}) == "of 17 18");
+  for (const auto* changed : {"\"17-gzip\"", "\"17-br\"", "\"17--gzip\"", "W/\"17-zstd\""})
+    BOOST_TEST(expected({changed}) == "of 17", changed);
+}
+
+BOOST_AUTO_TEST_CASE(foreign_tags_match_no_revision) {
+  for (const auto* foreign :
+       {"\"17-18\"", "\"17gzip\"", "\"17-GZIP\"", "\"abc\"", "\"\"", "\"017\"", "\"+17\"", "\"-1\"",
+        "\"1 7\"x", "\"17.0\"", "\"18446744073709551616\"", "\"0x11\"", "\"a,b\""}) {
     const bool is_malformed = std::string_view(foreign).ends_with('x');
     BOOST_TEST(expected({foreign}) == (is_malformed ? bad_tag : "of"), foreign);
   }

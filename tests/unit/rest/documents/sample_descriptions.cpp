@@ -153,7 +153,6 @@ route_description token_route() {
                      .meaning = {"What the body holds."}}},
           .bodies = {{body_purpose::creation, {email, password}, "grant_type", "password"},
                      {body_purpose::creation, {refresh}, "grant_type", "refresh_token"}},
-          .types = content_types::json_or_form,
           .answer = {.fields = {{.name = "access_token", .type = text, .meaning = {"A token."}},
                                 {.name = "refresh_token", .type = text, .meaning = {"Another."}},
                                 one_of("user", user_fields)}}};
