@@ -3,6 +3,7 @@
 #include <chrono>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "actors/gateway/reply.hpp"
 #include "proto/model/account.hpp"
@@ -15,7 +16,7 @@ struct token_grant {
   std::string access_token;  ///< JWT, HS256.
   std::chrono::seconds expires_in{};
   timestamp expires_at;
-  std::string refresh_token;  ///< Works once.
+  std::string refresh_token;  ///< Works until the one that it is exchanged for was used.
   profile owner;
 };
 
@@ -41,8 +42,12 @@ class session_gateway {
   /// that user, session or key still exist. Does not block; runs on the caller's thread. Errors:
   /// unauthenticated `invalid_token`.
   [[nodiscard]] virtual result<caller> identify(std::string_view token) const = 0;
-  enum class logout_scope : uint8_t { this_session, all_sessions };
-  /// Ends the refresh family, and with it the access tokens that came from it. Errors:
+  /// The first parts of the access tokens that the cluster has signed lately, which name the key.
+  /// They tell its tokens from those of others, and are no secret. Does not block. Errors:
+  /// corruption, unavailable.
+  [[nodiscard]] virtual result<std::vector<std::string>> token_keys() const = 0;
+  enum class logout_scope : uint8_t { this_session, other_sessions, all_sessions };
+  /// Ends refresh families, and with them the access tokens that came from them. Errors:
   /// invalid_argument `no_session` for an API key.
   virtual void log_out(const caller& who, logout_scope which, reply<void> answer) = 0;
   /// Ends the user's other sessions. Errors: invalid_argument `wrong_password` at

@@ -35,8 +35,9 @@ prose_section authentication(translator& t) {
                       "request. It is a JWT, works for an hour, and every node takes it.")),
           code("Authorization: Bearer eyJhbGciOiJIUzI1NiIsInR5cCI6IkpXVCJ9..."),
           items({
-              t("When it runs out, the refresh token gets a new pair. A refresh token works once; "
-                "using it again ends the session, because somebody else may have it."),
+              t("When it runs out, the refresh token gets a new pair. If you lost the answer, ask "
+                "again: you get the same refresh token. Using an older one ends the session, "
+                "because somebody else may have it."),
               t("For programs, create an API key (`shk_...`) and send it in place of the access "
                 "token. It does what its scopes allow and its user may."),
               t("Where the cluster's setting `require_apikey` is on, each request under `/api` and "
@@ -63,8 +64,8 @@ prose_section requests_and_answers(translator& t) {
       t("Requests and answers"),
       {
           items({
-              t("Bodies and answers are JSON in UTF-8. A body needs `Content-Type: "
-                "application/json` and has at most 1 MiB."),
+              t("Bodies and answers are JSON in UTF-8. A body has at most 1 MiB, and should say "
+                "`Content-Type: application/json`."),
               t("Times are RFC 3339 in UTC with milliseconds: `2026-11-23T08:30:00.000Z`. "
                 "Durations "
                 "carry their unit in the name: `interval_seconds`, `timeout_ms`."),
@@ -159,7 +160,7 @@ prose_section plans(translator& t) {
               t("Requests are counted by account and node. `RateLimit-Limit`, "
                 "`RateLimit-Remaining` and `RateLimit-Reset` say where you stand; beyond the limit "
                 "the answer is 429 with `Retry-After`."),
-              t("Under `/auth/v1`, an address may send {} requests a minute. After 10 wrong "
+              t("Under `/auth/v1`, an address may send {} `POST` a minute. After 10 wrong "
                 "passwords in 15 minutes an e-mail address has to wait.",
                 {std::to_string(auth_requests_max.count)}),
           }),

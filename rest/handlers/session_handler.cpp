@@ -2,6 +2,7 @@
 
 #include "rest/handlers/conventions/route_parts.hpp"
 #include "rest/json/session_fields.hpp"
+#include "rest/json/user_fields.hpp"
 
 namespace statushive::rest {
 namespace {
@@ -36,6 +37,15 @@ void show_self(session_gateway& sessions, const api_request& request, const answ
   sessions.show_self(request.who, to.with<profile>(200, rendering(self_resource())));
 }
 
+/// Supabase's clients ask for the user alone.
+void show_user(session_gateway& sessions, const api_request& request, const answer& to) {
+  sessions.show_self(request.who, to.with<profile>(200, rendering(user_resource())));
+}
+
+void show_token_keys(session_gateway& sessions, const api_request&, const answer& to) {
+  to.with<std::vector<std::string>>(200, rendering(token_keys_resource()))(sessions.token_keys());
+}
+
 void change_password(session_gateway& sessions, const api_request& request, const answer& to) {
   const auto given = password_pair_resource().take(request.body);
   sessions.change_password(request.who, given.current_password, given.new_password,
@@ -67,7 +77,6 @@ std::vector<api_route> session_routes(session_gateway& sessions) {
                             "token.",
                  .query = grant_query_resource().fields(),
                  .bodies = credentials(),
-                 .types = content_types::json_or_form,
                  .answer = answering(200, token_resource()),
                  .errors = {"invalid_grant", "too_many_attempts", "no_memory"}},
        .handler = bound(sessions, token)},
@@ -75,11 +84,28 @@ std::vector<api_route> session_routes(session_gateway& sessions) {
                  .pattern = "/auth/v1/logout",
                  .needs = access::session,
                  .group = group,
-                 .summary = "Ends the session: its tokens stop working at once.",
+                 .summary = "Ends sessions: their tokens stop working at once.",
                  .query = logout_query_resource().fields(),
                  .answer = {.status = 204},
                  .errors = {"no_session"}},
        .handler = bound(sessions, log_out)},
+      {.about = {.method = get,
+                 .pattern = "/auth/v1/user",
+                 .needs = access::read,
+                 .group = group,
+                 .summary = "Shows the user who asks, as Supabase's clients expect it.",
+                 .answer = answering(200, user_resource())},
+       .handler = bound(sessions, show_user)},
+      {.about = {.method = get,
+                 .pattern = "/api/token-keys",
+                 .needs = access::open,
+                 .group = group,
+                 .summary =
+                     "Says whose access tokens the node takes, so that a client with several "
+                     "logins sends the right one.",
+                 .answer = answering(200, token_keys_resource()),
+                 .errors = {"stopping", "storage_failed"}},
+       .handler = bound(sessions, show_token_keys)},
       {.about = {.method = get,
                  .pattern = "/api/me",
                  .needs = access::read,

@@ -1,5 +1,6 @@
 #include "rest/json/session_fields.hpp"
 
+#include <algorithm>
 #include <array>
 #include <limits>
 
@@ -15,7 +16,7 @@ using enum field_use;
 
 constexpr auto grants = std::to_array<std::string_view>({"password", "refresh_token"});
 constexpr auto token_types = std::to_array<std::string_view>({"bearer"});
-constexpr auto logout_scopes = std::to_array<std::string_view>({"local", "global"});
+constexpr auto logout_scopes = std::to_array<std::string_view>({"local", "others", "global"});
 constexpr int64_t token_characters_max = 4096;
 
 constexpr resource_field<token_grant, nothing> token_table[] = {
@@ -56,8 +57,9 @@ constexpr resource_field<token_grant, nothing> token_table[] = {
       .is_secret = true,
       .low = 1,
       .high = token_characters_max,
-      .meaning = {"Gets a new pair of tokens, once.",
-                  "Permet d'obtenir une nouvelle paire de jetons, une seule fois."},
+      .meaning = {"Gets a new pair of tokens: the same one until that was used.",
+                  "Permet d'obtenir une nouvelle paire de jetons : la même tant qu'elle n'a pas "
+                  "servi."},
       .example = "\"AZNYOkwAcACABT...\""},
      [](json_writer& to, const token_grant& from) { to.value(from.refresh_token); }},
     object_field<token_grant, user_resource, &token_grant::owner>("user", "Who logged in."),
@@ -117,8 +119,7 @@ constexpr resource_field<nothing, refresh_credentials> refresh_table[] = {
       .is_secret = true,
       .low = 1,
       .high = token_characters_max,
-      .meaning = {"The one of the latest answer, which works once.",
-                  "Celui de la dernière réponse, valable une seule fois."},
+      .meaning = {"The one of the latest answer.", "Celui de la dernière réponse."},
       .example = "\"AZNYOkwAcACABT...\""},
      nullptr,
      [](refresh_credentials& into, const json_value& value) {
@@ -127,22 +128,46 @@ constexpr resource_field<nothing, refresh_credentials> refresh_table[] = {
 };
 constexpr resource<nothing, refresh_credentials> refreshes(refresh_table);
 
+/// GoTrue's default is `global`. Here it stays `local`, as it always was: programs that leave the
+/// scope out would end their users' other sessions. Supabase's clients always send one.
 constexpr resource_field<nothing, logout_query> logout_table[] = {
     {{.name = "scope",
       .type = choice,
       .use = optional,
       .choices = logout_scopes,
       .fallback = "\"local\"",
-      .meaning = {"`local` ends the session of the request, `global` all sessions of the user.",
-                  "`local` met fin à la session de la requête, `global` à toutes celles de "
-                  "l'utilisateur."}},
+      .meaning = {"`local` ends the session of the request, `others` the user's other ones, "
+                  "`global` all.",
+                  "`local` met fin à la session de la requête, `others` aux autres sessions de "
+                  "l'utilisateur, `global` à toutes."}},
      nullptr,
      [](logout_query& into, const json_value& value) {
        using enum session_gateway::logout_scope;
-       into.which = *value.text() == logout_scopes[0] ? this_session : all_sessions;
+       constexpr std::array meant{this_session, other_sessions, all_sessions};
+       const auto named = std::ranges::find(logout_scopes, *value.text());
+       into.which = meant[static_cast<size_t>(named - logout_scopes.begin())];
      }},
 };
 constexpr resource<nothing, logout_query> logouts(logout_table);
+
+constexpr resource_field<std::vector<std::string>, nothing> token_keys_table[] = {
+    {{.name = "token_keys",
+      .type = list,
+      .element = text,
+      .meaning =
+          {"How the access tokens of this cluster begin: the first part of each names the key "
+           "that signed it.",
+           "Le début des jetons d'accès de ce cluster : leur première partie désigne la clé "
+           "qui les a signés."},
+      .example = "[\"eyJhbGciOiJIUzI1NiIsInR5cCI6IkpXVCIs...\"]"},
+     [](json_writer& to, const std::vector<std::string>& from) {
+       to.open_array();
+       for (const auto& key : from)
+         to.value(key);
+       to.close_array();
+     }},
+};
+constexpr resource<std::vector<std::string>> token_key_lists(token_keys_table);
 
 constexpr resource_field<nothing, password_pair> password_pair_table[] = {
     {{.name = "current_password",
@@ -203,6 +228,9 @@ const resource<nothing, logout_query>& logout_query_resource() {
 }
 const resource<nothing, password_pair>& password_pair_resource() {
   return password_pairs;
+}
+const resource<std::vector<std::string>>& token_keys_resource() {
+  return token_key_lists;
 }
 const resource<profile>& self_resource() {
   return selves;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "actors/gateway/session_gateway.hpp"
 #include "proto/fields/resource.hpp"
@@ -41,6 +42,8 @@ struct logout_query {
 
 /// `{"access_token", "refresh_token", ..., "user": {...}}`
 [[nodiscard]] const resource<token_grant>& token_resource();
+/// `{"token_keys": [...]}`
+[[nodiscard]] const resource<std::vector<std::string>>& token_keys_resource();
 /// `{"user": {...}, "limits": {...}}`
 [[nodiscard]] const resource<profile>& self_resource();
 /// `{"changed": true}`

@@ -85,7 +85,7 @@ BOOST_AUTO_TEST_CASE(a_login_works_in_the_form_of_the_original_documents_example
   BOOST_TEST(token.at("user").at("email") == tests::node_process::email);
 }
 
-BOOST_AUTO_TEST_CASE(a_refresh_token_works_once_and_its_reuse_ends_the_family) {
+BOOST_AUTO_TEST_CASE(a_lost_refresh_is_repeated_and_an_older_token_ends_the_family) {
   api_client client(node.server());
   const auto first =
       client.log_in(tests::node_process::email, tests::node_process::password).json();
@@ -97,8 +97,14 @@ BOOST_AUTO_TEST_CASE(a_refresh_token_works_once_and_its_reuse_ends_the_family) {
   BOOST_REQUIRE_MESSAGE(second.status == 200, second.body);
   client.use_token(second.json().at("access_token").as_string().c_str());
   BOOST_TEST(client.get("/api/me").status == 200);
+  const auto again = refresh(first);
+  BOOST_REQUIRE_MESSAGE(again.status == 200, again.body);
+  BOOST_TEST(again.json().at("refresh_token") == second.json().at("refresh_token"));
+  BOOST_TEST(client.get("/api/me").status == 200);
+  const auto third = refresh(second.json());
+  BOOST_REQUIRE_MESSAGE(third.status == 200, third.body);
   BOOST_TEST(refresh(first).status == 400);
-  BOOST_TEST(refresh(second.json()).status == 400, "the family must have ended");
+  BOOST_TEST(refresh(third.json()).status == 400, "the family must have ended");
 }
 
 BOOST_AUTO_TEST_CASE(a_monitor_lives_from_creation_to_deletion) {

@@ -1,6 +1,7 @@
 #include "actors/gateway/control/control_session_gateway.hpp"
 
 #include <utility>
+#include <vector>
 
 #include "actors/gateway/identity/access_token.hpp"
 #include "actors/gateway/identity/password_hasher.hpp"
@@ -114,7 +115,7 @@ class control_session_gateway::state {
     if (!presented) return answer(presented.failure());
     auto owner = owner_of(*presented);
     if (!owner) return answer(owner.failure());
-    const auto next = refresh_token::make(presented->session, services.random);
+    const auto next = presented->successor(services.key);
     const refresh_session change{presented->session, presented->hash(), next.hash(),
                                  services.time.now() + refresh_token_life};
     auto grant = grant_for(*std::move(owner), next);
@@ -128,6 +129,26 @@ class control_session_gateway::state {
                                 if (!outcome) return answer(outcome.failure());
                                 answer(std::move(grant));
                               });
+  }
+
+  /// Ends the sessions one after another; builds of any feature level know the command.
+  void end_each(const caller& who, std::vector<session_id> sessions, reply<void> answer) {
+    if (sessions.empty()) return answer({});
+    const end_sessions last{who.user, sessions.back()};
+    sessions.pop_back();
+    services.proposer.propose(who, last,
+                              [this, who, left = std::move(sessions),
+                               answer = std::move(answer)](const command_result& outcome) mutable {
+                                if (!outcome) return answer(outcome.failure());
+                                end_each(who, std::move(left), std::move(answer));
+                              });
+  }
+
+  void end_others(const caller& who, reply<void> answer) {
+    auto sessions = session_ids_of(services.control.view(), who.user);
+    if (!sessions) return answer(sessions.failure());
+    std::erase(*sessions, who.session);
+    end_each(who, *std::move(sessions), std::move(answer));
   }
 
   /// Refuses on the caller's thread what needs no password to be refused.
@@ -295,15 +316,26 @@ result<caller> control_session_gateway::identify(std::string_view token) const {
   return state_->identifier.identify(token);
 }
 
+result<std::vector<std::string>> control_session_gateway::token_keys() const {
+  if (state_->services.is_stopping) return refused_stopping();
+  const auto keys = state_->keyring.current(state_->services.control.view());
+  if (!keys) return keys.failure();
+  std::vector<std::string> names;
+  for (const auto& key : **keys)
+    names.push_back(key.header());
+  return names;
+}
+
 void control_session_gateway::log_out(const caller& who, logout_scope which, reply<void> answer) {
   if (state_->services.is_stopping) return answer(refused_stopping());
-  const bool is_local = which == logout_scope::this_session;
-  if (!who.key.is_nil() || (is_local && who.session.is_nil())) {
+  const bool is_global = which == logout_scope::all_sessions;
+  if (!who.key.is_nil() || (!is_global && who.session.is_nil())) {
     return answer(error(errc::invalid_argument, "no_session",
                         "the request was made without a session that could be ended"));
   }
+  if (which == logout_scope::other_sessions) return state_->end_others(who, std::move(answer));
   state_->services.proposer.propose(who,
-                                    end_sessions{who.user, is_local ? who.session : session_id()},
+                                    end_sessions{who.user, is_global ? session_id() : who.session},
                                     told_to(std::move(answer)));
 }
 

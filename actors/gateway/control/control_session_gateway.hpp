@@ -28,6 +28,7 @@ class control_session_gateway final : public session_gateway {
   void refresh(const std::string& refresh_token, const std::string& source_address,
                reply<token_grant> answer) override;
   [[nodiscard]] result<caller> identify(std::string_view token) const override;
+  [[nodiscard]] result<std::vector<std::string>> token_keys() const override;
   void log_out(const caller& who, logout_scope which, reply<void> answer) override;
   void change_password(const caller& who, const std::string& current_password,
                        const std::string& new_password, reply<void> answer) override;

@@ -1,11 +1,16 @@
 #include "actors/gateway/identity/refresh_token.hpp"
 
 #include "actors/gateway/identity/bearer_secret.hpp"
+#include "cluster/identity/cluster_key.hpp"
 
 namespace statushive {
 
 refresh_token refresh_token::make(const session_id& session, random_source& random) {
   return {session, make_bearer_secret(random)};
+}
+
+refresh_token refresh_token::successor(const cluster::cluster_key& key) const {
+  return {session, key.keyed_hash("next refresh token", secret)};
 }
 
 result<refresh_token> refresh_token::parse(std::string_view text) {

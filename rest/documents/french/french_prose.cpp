@@ -36,11 +36,12 @@ constexpr auto texts = std::to_array<translation>({
      "Ouvrez une session avec `POST /auth/v1/token`, puis joignez le jeton d'accès à chaque "
      "requête. "
      "C'est un JWT, valable une heure et accepté par tous les nœuds."},
-    {"When it runs out, the refresh token gets a new pair. A refresh token works once; using it "
-     "again ends the session, because somebody else may have it.",
-     "Lorsqu'il expire, le jeton de renouvellement permet d'obtenir une nouvelle paire. Il ne sert "
-     "qu'une fois ; le réutiliser met fin à la session, car quelqu'un d'autre le détient "
-     "peut-être."},
+    {"When it runs out, the refresh token gets a new pair. If you lost the answer, ask again: you "
+     "get the same refresh token. Using an older one ends the session, because somebody else may "
+     "have it.",
+     "Lorsqu'il expire, le jeton de renouvellement permet d'obtenir une nouvelle paire. Si la "
+     "réponse s'est perdue, redemandez-la : vous obtiendrez le même jeton de renouvellement. En "
+     "utiliser un plus ancien met fin à la session, car quelqu'un d'autre le détient peut-être."},
     {"For programs, create an API key (`shk_...`) and send it in place of the access token. It "
      "does what its scopes allow and its user may.",
      "Pour vos programmes, créez une clé d'API (`shk_...`) et envoyez-la à la place du jeton "
@@ -68,12 +69,10 @@ constexpr auto texts = std::to_array<translation>({
      "Un compte ne voit jamais ce qui appartient à un autre. Les administrateurs gèrent tous les "
      "utilisateurs, mais ne voient que les moniteurs de leur propre compte."},
 
-    {"Bodies and answers are JSON in UTF-8. A body needs `Content-Type: application/json` and has "
-     "at "
-     "most 1 MiB.",
-     "Les corps de requête et les réponses sont en JSON, encodés en UTF-8. Un corps doit être "
-     "annoncé "
-     "par `Content-Type: application/json` et ne pas dépasser 1 Mio."},
+    {"Bodies and answers are JSON in UTF-8. A body has at most 1 MiB, and should say "
+     "`Content-Type: application/json`.",
+     "Les corps de requête et les réponses sont en JSON, encodés en UTF-8. Un corps ne dépasse pas "
+     "1 Mio et devrait être annoncé par `Content-Type: application/json`."},
     {"Times are RFC 3339 in UTC with milliseconds: `2026-11-23T08:30:00.000Z`. Durations carry "
      "their "
      "unit in the name: `interval_seconds`, `timeout_ms`.",
@@ -159,9 +158,9 @@ constexpr auto texts = std::to_array<translation>({
      "et "
      "`RateLimit-Reset` indiquent où vous en êtes ; au-delà de la limite, la réponse est 429 avec "
      "`Retry-After`."},
-    {"Under `/auth/v1`, an address may send {} requests a minute. After 10 wrong passwords in 15 "
+    {"Under `/auth/v1`, an address may send {} `POST` a minute. After 10 wrong passwords in 15 "
      "minutes an e-mail address has to wait.",
-     "Sous `/auth/v1`, une même adresse IP peut envoyer {} requêtes par minute. Après 10 mots de "
+     "Sous `/auth/v1`, une même adresse IP peut envoyer {} `POST` par minute. Après 10 mots de "
      "passe erronés en 15 minutes, une adresse e-mail doit patienter."},
 
     {"Every error has a JSON body, also those for unknown paths and broken requests. Programs go "

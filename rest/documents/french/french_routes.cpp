@@ -18,8 +18,15 @@ constexpr auto texts = std::to_array<translation>({
     {"Logs in with a password, or gets a new pair of tokens for a refresh token.",
      "Ouvre une session avec un mot de passe, ou échange un jeton de renouvellement contre une "
      "nouvelle paire de jetons."},
-    {"Ends the session: its tokens stop working at once.",
-     "Met fin à la session : ses jetons cessent aussitôt d'être valables."},
+    {"Ends sessions: their tokens stop working at once.",
+     "Met fin à des sessions : leurs jetons cessent aussitôt d'être valables."},
+    {"Shows the user who asks, as Supabase's clients expect it.",
+     "Indique l'utilisateur qui fait la requête, sous la forme attendue par les clients de "
+     "Supabase."},
+    {"Says whose access tokens the node takes, so that a client with several logins sends the "
+     "right one.",
+     "Indique de quel cluster le nœud accepte les jetons d'accès, pour qu'un client qui a "
+     "plusieurs sessions envoie le bon."},
     {"Shows who asks, and what their account's plan allows.",
      "Indique qui fait la requête, et ce que permet le forfait de son compte."},
     {"Changes one's own password and ends one's other sessions.",

@@ -19,7 +19,7 @@ struct served_route : answer::origin {
   api_route declared;
   std::shared_ptr<const edge> shared;
   access_rule rule;
-  bool counts_address = false;  ///< Where people may try passwords.
+  bool counts_address = false;  ///< Where people may try passwords, or end sessions.
   /// Whether programs use it: it may need the apikey, and their sessions go from node to node.
   bool is_for_programs = false;
 
@@ -27,9 +27,11 @@ struct served_route : answer::origin {
       : declared(std::move(what)),
         shared(std::move(with)),
         rule(access_rule_of(declared.about.needs)),
-        counts_address(declared.about.pattern.starts_with("/auth/")),
-        is_for_programs(counts_address || (declared.about.pattern.starts_with("/api/") &&
-                                           !declared.about.is_for_visitors)) {
+        counts_address(declared.about.pattern.starts_with("/auth/") &&
+                       declared.about.method != http::method::get),
+        is_for_programs(
+            declared.about.pattern.starts_with("/auth/") ||
+            (declared.about.pattern.starts_with("/api/") && !declared.about.is_for_visitors)) {
     route = std::string(http::name_of(declared.about.method)) + ' ' + declared.about.pattern;
     log = shared->log;
     std::set<std::string_view> codes;
@@ -115,7 +117,7 @@ result<json_value> checked_body(const route_description& about, const http::requ
   const auto* wanted = find_body(about, request);
   if (wanted == nullptr) return json_value();
   if (wanted->is_optional && request.body.empty()) return parse_json("{}");
-  if (auto checked = check_content_type(about.types, request); !checked) return checked.failure();
+  if (auto checked = check_content_type(request); !checked) return checked.failure();
   auto body = parse_json(request.body);
   if (!body) return body;
   if (auto checked = check_body(wanted->fields, *body, wanted->purpose); !checked) {

@@ -4,12 +4,15 @@
 #include <vector>
 
 #include "storage/store/accounts/user_rows.hpp"
+#include "storage/store/cluster/cluster_store.hpp"
 #include "storage/store/records/bounded_table.hpp"
 
 namespace statushive::storage {
 namespace {
 
 constexpr size_t token_hash_bytes = 32;
+/// Builds below this feature_level end the session when a refresh is repeated.
+constexpr uint32_t repeatable_refreshes = 3;
 
 bounded_table by_expiry(table_writer& rows) {
   return {rows, table::sessions_by_expiry, meta_row::session_mark};
@@ -39,11 +42,6 @@ result<void> end_session(table_writer& rows, const session& value) {
   return by_expiry(rows).erase(session_expiry_key(value.expires_at, value.id));
 }
 
-/// A user's sessions, oldest first.
-result<std::vector<session_id>> ids_of(const table_reader& rows, const user_id& user) {
-  return ids_under<session_id>(rows, table::sessions_by_user, user.raw());
-}
-
 result<void> end_listed_session(table_writer& rows, const session_id& id) {
   const auto found = find_session(rows, id);
   if (!found) return found.failure();
@@ -53,7 +51,7 @@ result<void> end_listed_session(table_writer& rows, const session_id& id) {
 
 /// Makes room for one more session of a user.
 result<void> end_oldest_sessions(table_writer& rows, const user_id& user) {
-  const auto ids = ids_of(rows, user);
+  const auto ids = session_ids_of(rows, user);
   if (!ids) return ids.failure();
   for (size_t i = 0; ids->size() - i >= sessions_per_user_max; ++i) {
     if (auto ended = end_listed_session(rows, (*ids)[i]); !ended) return ended;
@@ -78,8 +76,12 @@ result<std::optional<session>> find_session(const table_reader& rows, const sess
   return decoded(rows.find(table::sessions, id.raw()), decode<session>);
 }
 
+result<std::vector<session_id>> session_ids_of(const table_reader& rows, const user_id& user) {
+  return ids_under<session_id>(rows, table::sessions_by_user, user.raw());
+}
+
 result<void> end_sessions_of(table_writer& rows, const user_id& user, const session_id& kept) {
-  const auto ids = ids_of(rows, user);
+  const auto ids = session_ids_of(rows, user);
   if (!ids) return ids.failure();
   for (const auto& id : *ids) {
     if (id == kept) continue;
@@ -132,7 +134,12 @@ command_result apply(const refresh_session& body, apply_context& context) {
   auto made = change_of(current, *owner ? (*owner)->account : account_id());
   made.before = without_secrets(current);
 
-  if (!*owner || current.expires_at <= context.now() || body.token_hash != current.token_hash) {
+  const auto level = cluster_feature_level(rows);
+  if (!level) return level.failure();
+  const bool is_repeated =
+      *level >= repeatable_refreshes && body.new_token_hash == current.token_hash;
+  const bool is_known = body.token_hash == current.token_hash || is_repeated;
+  if (!*owner || current.expires_at <= context.now() || !is_known) {
     if (auto ended = end_session(rows, current); !ended) return ended.failure();
     context.record(std::move(made));
     return invalid_grant();
@@ -160,7 +167,7 @@ command_result apply(const end_sessions& body, apply_context& context) {
   if (!owner) return owner.failure();
   if (auto allowed = context.require_logged_in_self(owner->id); !allowed) return allowed.failure();
   if (body.only.is_nil()) {
-    const auto ids = ids_of(rows, owner->id);
+    const auto ids = session_ids_of(rows, owner->id);
     if (!ids) return ids.failure();
     if (ids->empty()) return std::string();
     if (auto ended = end_sessions_of(rows, owner->id, {}); !ended) return ended.failure();

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <optional>
+#include <vector>
 
 #include "proto/model/command.hpp"
 #include "proto/model/user.hpp"
@@ -18,6 +19,10 @@ inline constexpr size_t sessions_per_user_max = 50;
 [[nodiscard]] result<std::optional<session>> find_session(const table_reader& rows,
                                                           const session_id& id);
 
+/// A user's sessions, oldest first.
+[[nodiscard]] result<std::vector<session_id>> session_ids_of(const table_reader& rows,
+                                                             const user_id& user);
+
 /// Ends a user's sessions but one; a nil one ends all.
 [[nodiscard]] result<void> end_sessions_of(table_writer& rows, const user_id& user,
                                            const session_id& kept);
@@ -28,11 +33,12 @@ inline constexpr size_t sessions_per_user_max = 50;
 /// `if_match_failed`, invalid_argument at `token_hash` or a time.
 [[nodiscard]] command_result apply(const open_session& body, apply_context& context);
 
-/// Refusals: permission_denied `not_owner` when another user acts and `scope_missing` for an API
-/// key; invalid_argument at `token_hash` or a time, or `invalid_grant` when there is no such
-/// session, it has expired by the command's time, or the hash is not the current one. In the latter
-/// two the session is gone: an old token was presented, so the family is in the wrong hands (RFC
-/// 9700, 4.14).
+/// The last refresh of a session may be repeated: whoever did not get its answer asks for the same
+/// new token again. Refusals: permission_denied `not_owner` when another user acts and
+/// `scope_missing` for an API key; invalid_argument at `token_hash` or a time, or `invalid_grant`
+/// when there is no such session, it has expired by the command's time, or the hash is an older
+/// one. In the latter two the session is gone: an old token was presented, so the family is in the
+/// wrong hands (RFC 9700, 4.14).
 [[nodiscard]] command_result apply(const refresh_session& body, apply_context& context);
 
 /// A session that has ended already is no failure, and leaves no trace. Refusals: not_found for an

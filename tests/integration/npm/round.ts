@@ -49,6 +49,10 @@ async function sessions(context: Context) {
   const api = clientOf(context, renewed.access_token);
   const {user} = await done(api.GET('/api/me'));
   expect(user.id === first.user.id, 'the renewed session is of another user', user);
+  const same = await done(api.GET('/auth/v1/user'));
+  expect(same.id === user.id, 'the user is another one for clients of Supabase', same);
+  const {token_keys: keys} = await done(api.GET('/api/token-keys'));
+  expect(keys.some((key) => renewed.access_token.startsWith(`${key}.`)), 'no key fits the token', keys);
   const {changed} = await done(api.POST('/api/me/password', {
     body: {current_password: context.password, new_password: context.password},
   }));

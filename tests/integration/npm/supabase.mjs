@@ -18,6 +18,16 @@ export async function supabase({base, email, password}) {
   const second = await auth.refreshSession(session);
   if (second.error) throw new Error(`refreshing: ${second.error.message}`);
 
+  const asked = await auth.getUser();
+  if (asked.error) throw new Error(`asking for the user: ${asked.error.message}`);
+  if (asked.data.user.id !== user.id) throw new Error(`it is ${JSON.stringify(asked.data.user)}`);
+
+  const elsewhere = new GoTrueClient({url: `${base}/auth/v1`, persistSession: false, autoRefreshToken: false});
+  await elsewhere.signInWithPassword({email, password});
+  const others = await auth.signOut({scope: 'others'});
+  if (others.error) throw new Error(`logging the others out: ${others.error.message}`);
+  if (!(await elsewhere.getUser()).error) throw new Error('the other session goes on');
+
   const read = () => fetch(`${base}/api/monitors`, {
     headers: {Authorization: `Bearer ${second.data.session.access_token}`},
   });
@@ -27,5 +37,5 @@ export async function supabase({base, email, password}) {
   if (left.error) throw new Error(`logging out: ${left.error.message}`);
   const later = await read();
   if (later.status !== 401) throw new Error(`after logging out its token gives ${later.status}`);
-  return 'logged in, refreshed, read, logged out';
+  return 'logged in, refreshed, asked for the user, logged others out, read, logged out';
 }

@@ -101,6 +101,7 @@ class fake_session_gateway final : public session_gateway {
   result<void> log_out_answer = unset_answer();
   result<void> password_answer = unset_answer();
   result<profile> self_answer = unset_answer();
+  result<std::vector<std::string>> keys_answer = unset_answer();
   std::map<std::string, caller, std::less<>> tokens;  ///< The valid access tokens and API keys.
 
   int calls = 0;
@@ -117,6 +118,7 @@ class fake_session_gateway final : public session_gateway {
   void refresh(const std::string& given_token, const std::string& source,
                reply<token_grant> answer) override;
   [[nodiscard]] result<caller> identify(std::string_view token) const override;
+  [[nodiscard]] result<std::vector<std::string>> token_keys() const override { return keys_answer; }
   void log_out(const caller& asking, logout_scope which, reply<void> answer) override;
   void change_password(const caller& asking, const std::string& current_password,
                        const std::string& wanted_password, reply<void> answer) override;

@@ -169,7 +169,34 @@ BOOST_AUTO_TEST_CASE(role_and_account_are_those_of_the_state_and_not_of_the_toke
   BOOST_TEST(identify(sign(claims, own)) == "invalid_token");
 }
 
-BOOST_AUTO_TEST_CASE(a_refresh_token_works_once_and_its_reuse_ends_the_session) {
+BOOST_AUTO_TEST_CASE(a_refresh_whose_answer_was_lost_gives_the_same_token_again) {
+  const auto first = grant().refresh_token;
+  const auto lost = refresh(first).at(0).value();
+  time.advance(1h);
+  const auto again = refresh(first).at(0).value();
+  BOOST_TEST(again.refresh_token == lost.refresh_token);
+  BOOST_TEST(again.refresh_token != first);
+  BOOST_TEST(identify(again.access_token) == "");
+  const auto next = refresh(again.refresh_token).at(0).value();
+  BOOST_TEST(next.refresh_token != again.refresh_token);
+  BOOST_TEST(refresh(again.refresh_token).reason() == "");
+  BOOST_TEST(identify(next.access_token) == "");
+}
+
+BOOST_AUTO_TEST_CASE(two_refreshes_at_once_get_the_same_token) {
+  const auto first = grant().refresh_token;
+  control.hold();
+  answers<token_grant> one, other;
+  gateway.refresh(first, "192.0.2.7", one.expect());
+  gateway.refresh(first, "192.0.2.8", other.expect());
+  control.release();
+  BOOST_REQUIRE(eventually(20s, [&] { return one.count() == 1 && other.count() == 1; }));
+  BOOST_REQUIRE(one.reason() == "");
+  BOOST_REQUIRE(other.reason() == "");
+  BOOST_TEST(one.at(0)->refresh_token == other.at(0)->refresh_token);
+}
+
+BOOST_AUTO_TEST_CASE(an_older_refresh_token_ends_the_session) {
   const auto first = grant().refresh_token;
   time.advance(90min);
   const auto second = refresh(first);
@@ -178,8 +205,9 @@ BOOST_AUTO_TEST_CASE(a_refresh_token_works_once_and_its_reuse_ends_the_session) 
   BOOST_TEST(identify(renewed.access_token) == "");
   BOOST_TEST((renewed.owner.user == admin));
   BOOST_TEST(renewed.refresh_token != first);
+  const auto latest = refresh(renewed.refresh_token).at(0).value().refresh_token;
   BOOST_TEST(refresh(first).reason() == "invalid_grant");
-  BOOST_TEST(refresh(renewed.refresh_token).reason() == "invalid_grant");
+  BOOST_TEST(refresh(latest).reason() == "invalid_grant");
   const auto session = refresh_token::parse(first)->session;
   BOOST_TEST(!find_session(control.view(), session).value().has_value());
 }
@@ -238,6 +266,31 @@ BOOST_AUTO_TEST_CASE(a_global_logout_ends_every_session_of_the_user_and_of_nobod
   BOOST_TEST(identify(other.access_token) == "");
 }
 
+BOOST_AUTO_TEST_CASE(a_logout_of_the_others_leaves_its_own_session) {
+  make_user("member@example.com", role::viewer);
+  const auto stranger = log_in_and_wait("member@example.com", password).at(0).value();
+  const std::vector<token_grant> others{grant(), grant(), grant()};
+  const auto here = grant();
+  constexpr auto which = session_gateway::logout_scope::other_sessions;
+  BOOST_TEST(log_out(caller_with(here), which).reason() == "");
+  for (const auto& ended : others)
+    BOOST_TEST(identify(ended.access_token) == "invalid_token");
+  BOOST_TEST(identify(here.access_token) == "");
+  BOOST_TEST(identify(stranger.access_token) == "");
+  const auto before = control.proposed().size();
+  BOOST_TEST(log_out(caller_with(here), which).reason() == "");
+  BOOST_TEST(control.proposed().size() == before);
+}
+
+BOOST_AUTO_TEST_CASE(access_tokens_begin_with_the_key_that_the_cluster_names) {
+  const auto keys = gateway.token_keys();
+  BOOST_REQUIRE(keys.has_value());
+  BOOST_REQUIRE(keys->size() == 1u);
+  BOOST_TEST(grant().access_token.starts_with(keys->front() + '.'));
+  const auto other = token_key::from(std::string(32, 'k')).value();
+  BOOST_TEST(other.header() != keys->front());
+}
+
 BOOST_AUTO_TEST_CASE(a_viewer_logs_out) {
   make_user("viewer@example.com", role::viewer);
   const auto given = log_in_and_wait("viewer@example.com", password).at(0).value();
@@ -249,7 +302,8 @@ BOOST_AUTO_TEST_CASE(without_a_session_there_is_nothing_to_log_out_from) {
   const auto before = control.proposed().size() + 1;
   const auto with_key = with_reach(scope::admin);
   for (const auto which :
-       {session_gateway::logout_scope::this_session, session_gateway::logout_scope::all_sessions}) {
+       {session_gateway::logout_scope::this_session, session_gateway::logout_scope::other_sessions,
+        session_gateway::logout_scope::all_sessions}) {
     const auto refused = log_out(with_key, which).at(0);
     BOOST_REQUIRE(!refused.has_value());
     BOOST_TEST(refused.failure().reason() == "no_session");

@@ -44,10 +44,8 @@ BOOST_AUTO_TEST_CASE(a_request_is_checked_in_the_order_that_is_told) {
   require_apikey();
   move_to(plan::free);
   const std::string target = "/api/monitors/nope?x=1";
-  call_options wrong{.token = "",
-                     .body = "{",
-                     .content_type = "text/plain",
-                     .headers = {{"If-Match", "nonsense"}}};
+  call_options wrong{
+      .token = "", .body = "{", .content_type = "text/csv", .headers = {{"If-Match", "nonsense"}}};
   BOOST_TEST(outcome(put, target, wrong) == "401 missing_apikey");
   wrong.headers.emplace_back("apikey", anon_key);
   BOOST_TEST(outcome(put, target, wrong) == "401 missing_token");
@@ -198,9 +196,11 @@ BOOST_AUTO_TEST_CASE(an_address_has_a_hundred_requests_a_minute_under_auth) {
   BOOST_TEST(header_of(refused, "RateLimit-Limit") == "100");
   BOOST_TEST(sessions.calls == 100);
   BOOST_TEST(header_of(attempt("192.0.2.2"), "RateLimit-Remaining") == "99");
-  // Whatever it sends under /auth/ counts, and nothing else does.
+  // Whatever it changes under /auth/ counts, and nothing else does.
   BOOST_TEST(outcome(post, "/auth/v1/logout", {.token = "", .peer_address = "192.0.2.1"}) ==
              "429 rate_limited");
+  sessions.self_answer = sample_profile();
+  BOOST_TEST(outcome(get, "/auth/v1/user", {.peer_address = "192.0.2.1"}) == "200 ");
   BOOST_TEST(outcome(get, "/healthz", {.token = "", .peer_address = "192.0.2.1"}) == "200 ");
   time.advance(600ms);
   BOOST_TEST(attempt("192.0.2.1").status == 400);

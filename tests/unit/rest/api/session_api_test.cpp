@@ -47,7 +47,7 @@ BOOST_AUTO_TEST_CASE(the_documented_curl_line_works_with_its_form_content_type) 
   };
   BOOST_TEST(status("application/x-www-form-urlencoded", credentials) == 200);
   BOOST_TEST(status("application/x-www-form-urlencoded", "email=a&password=b") == 400);
-  BOOST_TEST(status("text/plain", credentials) == 415);
+  BOOST_TEST(status("text/csv", credentials) == 415);
 }
 
 BOOST_AUTO_TEST_CASE(a_refresh_token_gets_tokens) {
@@ -104,6 +104,24 @@ BOOST_AUTO_TEST_CASE(one_sees_oneself_and_what_the_plan_allows) {
   BOOST_TEST((sessions.who.role == role::editor));
 }
 
+BOOST_AUTO_TEST_CASE(supabases_client_finds_the_user_where_it_looks) {
+  sessions.self_answer = sample_profile();
+  const auto answer = get_from("/auth/v1/user");
+  BOOST_TEST(answer.status == 200);
+  const auto whole = get_from("/api/me").body;
+  BOOST_TEST(whole.starts_with(R"({"user":)" + answer.body + ','), answer.body);
+  BOOST_TEST(call(get, "/auth/v1/user", {.token = "read-key"}).status == 200);
+}
+
+BOOST_AUTO_TEST_CASE(anybody_learns_by_which_keys_the_cluster_signs) {
+  sessions.keys_answer = std::vector<std::string>{"new", "old"};
+  const auto answer = call(get, "/api/token-keys", {.token = ""});
+  BOOST_TEST(answer.status == 200);
+  BOOST_TEST(answer.body == R"({"token_keys":["new","old"]})");
+  sessions.keys_answer = error(errc::unavailable, "storage_failed", "the disk is gone");
+  BOOST_TEST(status_and_code(call(get, "/api/token-keys", {.token = ""})) == "503 storage_failed");
+}
+
 BOOST_AUTO_TEST_CASE(what_a_plan_does_not_limit_is_null) {
   auto self = sample_profile();
   self.plan = plan::unlimited;
@@ -113,7 +131,7 @@ BOOST_AUTO_TEST_CASE(what_a_plan_does_not_limit_is_null) {
                  R"("history_days":365}})") != std::string::npos);
 }
 
-BOOST_AUTO_TEST_CASE(a_logout_ends_one_session_or_all) {
+BOOST_AUTO_TEST_CASE(a_logout_ends_one_session_the_others_or_all) {
   using enum session_gateway::logout_scope;
   sessions.log_out_answer = result<void>();
   const auto answer = call(post, "/auth/v1/logout", {.token = "viewer-token"});
@@ -125,8 +143,10 @@ BOOST_AUTO_TEST_CASE(a_logout_ends_one_session_or_all) {
   BOOST_TEST((sessions.ended == all_sessions));
   BOOST_TEST(call(post, "/auth/v1/logout?scope=local").status == 204);
   BOOST_TEST((sessions.ended == this_session));
-  BOOST_TEST(status_and_field(call(post, "/auth/v1/logout?scope=others")) == "400 scope");
-  BOOST_TEST(sessions.calls == 3);
+  BOOST_TEST(call(post, "/auth/v1/logout?scope=others").status == 204);
+  BOOST_TEST((sessions.ended == other_sessions));
+  BOOST_TEST(status_and_field(call(post, "/auth/v1/logout?scope=all")) == "400 scope");
+  BOOST_TEST(sessions.calls == 4);
 }
 
 BOOST_AUTO_TEST_CASE(a_logout_takes_no_body_whatever_its_type_says) {

@@ -112,6 +112,28 @@ BOOST_FIXTURE_TEST_CASE(an_old_token_ends_the_session, founded) {
   BOOST_TEST(refusal(by_administrator(), refresh(opened, 'b', 'd')) == "invalid_grant");
 }
 
+BOOST_FIXTURE_TEST_CASE(the_last_refresh_can_be_repeated_once_all_nodes_know_how, founded) {
+  const auto early = open();
+  BOOST_TEST(refusal(by_administrator(), refresh(early, 'a', 'b')).empty());
+  BOOST_TEST(refusal(by_administrator(), refresh(early, 'a', 'b')) == "invalid_grant");
+
+  auto newer = own_member();
+  newer.feature_level = feature_level;
+  BOOST_TEST(refusal(by_node(), announce_member{newer}).empty());
+  BOOST_TEST(refusal(by_node(), raise_feature_level{feature_level}).empty());
+  const auto opened = open();
+  BOOST_TEST(refusal(by_administrator(), refresh(opened, 'a', 'b')).empty());
+  const auto once = find_session(view(), opened.id).value();
+  for (int i = 0; i < 3; ++i)
+    BOOST_TEST(refusal(by_administrator(), refresh(opened, 'a', 'b')).empty());
+  BOOST_TEST((find_session(view(), opened.id).value() == once));
+  BOOST_TEST(rows_of(opened) == 3u);
+  BOOST_TEST(refusal(by_administrator(), refresh(opened, 'b', 'c')).empty());
+  BOOST_TEST(refusal(by_administrator(), refresh(opened, 'b', 'c')).empty());
+  BOOST_TEST(refusal(by_administrator(), refresh(opened, 'a', 'b')) == "invalid_grant");
+  BOOST_TEST(!exists(opened));
+}
+
 BOOST_FIXTURE_TEST_CASE(a_session_works_until_the_moment_of_its_expiry, founded) {
   const auto early = open();
   const auto late = open();
