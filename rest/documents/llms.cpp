@@ -16,6 +16,12 @@
 namespace statushive::rest {
 namespace {
 
+/// In the format of llms.txt (llmstxt.org) a heading below the title begins a list of links, and
+/// its parser takes every line with two `#` for one. So the text itself has none.
+std::string heading(const std::string& title) {
+  return "\n**" + title + "**\n";
+}
+
 void append_table(std::string& to, const std::vector<std::vector<std::string>>& rows) {
   for (size_t i = 0; i < rows.size(); ++i) {
     for (const auto& cell : rows[i])
@@ -29,7 +35,7 @@ void append_table(std::string& to, const std::vector<std::vector<std::string>>& 
 }
 
 void append(std::string& to, const prose_section& section) {
-  to += "\n## " + section.title + '\n';
+  to += heading(section.title);
   for (const auto& block : section.blocks) {
     to += '\n';
     if (!block.paragraph.empty()) to += block.paragraph + '\n';
@@ -49,7 +55,7 @@ class reference_writer {
   std::string take() && { return std::move(out_); }
 
   void add(const route_group& group, std::span<const route_group> earlier) {
-    out_ += "\n## " + std::string(group.name) + '\n';
+    out_ += heading(std::string(group.name));
     for (const auto& object : routes_.objects()) {
       if (object.group == group.name) add(object);
     }
@@ -60,7 +66,7 @@ class reference_writer {
  private:
   /// One that begins with all fields of an earlier one is only compared with it.
   void add(const named_object& object) {
-    out_ += "\n### Object " + object.name + "\n\n";
+    out_ += heading("Object " + object.name) + '\n';
     size_t told = 0;
     for (const auto& earlier : routes_.objects()) {
       if (&earlier == &object) break;
@@ -125,7 +131,7 @@ class reference_writer {
 
   void add(const operation& about, std::span<const route_group> earlier) {
     const auto& route = about.about;
-    out_ += "\n### " + std::string(http::name_of(route.method)) + ' ' + route.pattern + "\n\n" +
+    out_ += heading(std::string(http::name_of(route.method)) + ' ' + route.pattern) + '\n' +
             std::string(route.summary);
     // Told again where it changes.
     const auto who = describe_access(route.needs);
@@ -245,15 +251,14 @@ class reference_writer {
 std::string llms_text_of(const outline& routes, std::string_view version) {
   translator words(language::english);
   std::string text = "# StatusHive API " + std::string(version) + "\n\n> " +
-                     std::string(introduction_sentence()) +
-                     "\n\nOpenAPI: " + std::string(origin_mark) + "/openapi.json\n";
-  text +=
-      "\n## Start\n\nThe examples run in a shell, in this order; what would change "
-      "the cluster itself is a comment.\n\n```sh\n" +
-      opening_script() + "\n```\n";
+                     std::string(introduction_sentence()) + '\n';
+  text += heading("Start") +
+          "\nThe examples run in a shell, in this order; what would change "
+          "the cluster itself is a comment.\n\n```sh\n" +
+          opening_script() + "\n```\n";
   for (const auto& section : conventions(words))
     append(text, section);
-  text += "\n### Error codes\n\n";
+  text += heading("Error codes") + '\n';
   for (const auto& one : error_codes()) {
     text += "- " + std::to_string(one.status) + " `" + std::string(one.code) +
             "`: " + std::string(one.meaning) + '\n';
@@ -274,7 +279,10 @@ std::string llms_text_of(const outline& routes, std::string_view version) {
   const std::span groups(routes.groups());
   for (size_t i = 0; i < groups.size(); ++i)
     reference.add(groups[i], groups.first(i + 1));
-  return text + std::move(reference).take();
+  const std::string origin(origin_mark);
+  return text + std::move(reference).take() + "\n## Documents\n\n- [OpenAPI](" + origin +
+         "/openapi.json): the same as OpenAPI 3.1\n- [Pages](" + origin +
+         "/en/docs): the same for people\n";
 }
 
 }  // namespace statushive::rest

@@ -259,8 +259,8 @@ BOOST_AUTO_TEST_CASE(every_variable_is_set_before_it_is_used) {
 BOOST_AUTO_TEST_CASE(creations_come_first_and_deletions_last) {
   const auto& text = sample_documents().llms_txt;
   const auto place = [&](const char* heading) { return text.find(heading); };
-  BOOST_TEST(place("### POST /api/monitors") < place("### GET /api/monitors\n"));
-  BOOST_TEST(place("### PUT /api/monitors/:id") < place("### DELETE /api/monitors/:id"));
+  BOOST_TEST(place("**POST /api/monitors**") < place("**GET /api/monitors**"));
+  BOOST_TEST(place("**PUT /api/monitors/:id**") < place("**DELETE /api/monitors/:id**"));
 }
 
 BOOST_AUTO_TEST_CASE(what_an_example_sends_passes_the_route_that_takes_it) {
@@ -292,7 +292,8 @@ BOOST_AUTO_TEST_SUITE(llms_text)
 BOOST_AUTO_TEST_CASE(it_names_every_route_field_and_error) {
   const auto& text = sample_documents().llms_txt;
   for (const auto& one : samples()) {
-    const auto heading = "### " + std::string(http::name_of(one.method)) + ' ' + one.pattern + '\n';
+    const auto heading =
+        "\n**" + std::string(http::name_of(one.method)) + ' ' + one.pattern + "**\n";
     BOOST_TEST(text.find(heading) != std::string::npos, heading);
   }
   for (const auto& one : error_codes())
@@ -304,6 +305,20 @@ BOOST_AUTO_TEST_CASE(it_names_every_route_field_and_error) {
 }
 
 BOOST_AUTO_TEST_SUITE_END()
+
+/// What the parser of llmstxt.org makes of the file: sections begin at `##`, and each line of
+/// theirs must be a link.
+BOOST_AUTO_TEST_CASE(its_sections_are_lists_of_links) {
+  const auto& text = sample_documents().llms_txt;
+  BOOST_TEST(text.starts_with("# StatusHive API "));
+  BOOST_TEST(matches(text, "\n(> [^\n]+)\n").size() == 1u);
+  const auto sections = matches(text, "(?:^|\n)(##[^\n]*)");
+  BOOST_TEST((sections == std::vector<std::string>{"## Documents"}));
+  const auto list = text.substr(text.find("\n## Documents\n") + 14);
+  const auto links = matches(list, "\n(- \\[[^\\]]+\\]\\([^)]+\\)(?:: [^\n]+)?)(?=\n)");
+  BOOST_TEST(links.size() == 2u);
+  BOOST_TEST(links.size() == static_cast<size_t>(std::ranges::count(list, '\n')) - 1);
+}
 
 BOOST_AUTO_TEST_SUITE(pages)
 
