@@ -20,15 +20,32 @@ namespace {
 using storage::heartbeat_history;
 using storage::table_reader;
 
+/// How the address policy calls the addresses that hand out a machine's credentials.
+constexpr std::string_view cloud_metadata = "cloud metadata";
 /// What `uptime_30d` and `avg_response_ms` look back on.
 constexpr std::chrono::hours statistics_window{30 * 24};
+
+/// What an administrator runs to open the address. It replaces the setting, so it has all of it.
+std::string opening_command(const std::vector<cidr>& open, const ip_address& address) {
+  std::string command = "an administrator can open it: statushivectl settings set allow_targets ";
+  for (const auto& range : open)
+    command += range.str() + ',';
+  return command + address.str();
+}
 
 /// Whether the operator lets it be watched. Asked about new targets only: one that was admitted
 /// before stays admitted when a range is withdrawn; checks then fail and say so.
 result<void> check_target(const table_reader& state, const monitor_spec& spec) {
   const auto settings = current_settings(state);
   if (!settings) return settings.failure();
-  return validate_target(spec, address_policy(settings->allow_targets));
+  const auto& open = settings->allow_targets;
+  const address_policy policy(open);
+  auto checked = validate_target(spec, policy);
+  const auto target = parse_url(spec.url);
+  if (checked || !target || !target->literal) return checked;
+  // Nobody should open these by copying a line.
+  if (policy.refusal(*target->literal) == cloud_metadata) return checked;
+  return error(checked.failure()).hinting(opening_command(open, *target->literal));
 }
 
 }  // namespace

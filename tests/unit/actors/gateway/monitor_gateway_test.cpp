@@ -99,6 +99,19 @@ BOOST_AUTO_TEST_CASE(what_the_settings_allow_may_be_watched_from_the_next_questi
   BOOST_TEST(create(draft("Local", "http://127.0.0.1:8000/")).reason() == "invalid_field");
 }
 
+BOOST_AUTO_TEST_CASE(a_refused_address_comes_with_the_command_that_opens_it) {
+  const auto hint = [&](const std::string& url) {
+    return create(draft("Other", url)).at(0).failure().hint();
+  };
+  const std::string command =
+      "an administrator can open it: statushivectl settings set allow_targets 127.0.0.0/8,";
+  BOOST_TEST(hint("http://192.168.1.10:8080/") == command + "192.168.1.10");
+  BOOST_TEST(hint("https://[fd00::1]/") == command + "fd00::1");
+  BOOST_TEST(hint("http://0xa.1/") == command + "10.0.0.1");
+  BOOST_TEST(hint("http://169.254.169.254/").find("settings set") == std::string::npos);
+  BOOST_TEST(hint("no address") == "");
+}
+
 BOOST_FIXTURE_TEST_CASE(the_plan_gives_the_interval_that_is_left_open, free_fixture) {
   const auto made = create(draft("Site", "https://example.com/")).at(0);
   BOOST_REQUIRE(made.has_value());
