@@ -1,5 +1,6 @@
 #include "cluster/ctl/api_client.hpp"
 
+#include <algorithm>
 #include <limits>
 
 #include <boost/json.hpp>
@@ -16,6 +17,8 @@ namespace json = boost::json;
 
 /// A token that ends this soon may end on its way.
 constexpr std::chrono::seconds spare_time{10};
+/// The same, of one that another program uses.
+constexpr std::chrono::minutes spare_time_elsewhere{5};
 
 /// What kind of conflict the API means.
 errc code_of_conflict(std::string_view reason) {
@@ -129,15 +132,23 @@ result<std::string> api_client::create(const std::string& path, const std::strin
 
 result<std::string> api_client::log_in(const std::string& email, const std::string& password) {
   if (!who_.logins) return current_login().failure();
-  const auto held = who_.logins->acquire(server_);
+  const auto held = who_.logins->acquire(login_at_);
   if (!held) return held.failure();
   return take_grant("password",
                     json::serialize(json::object{{"email", email}, {"password", password}}));
 }
 
+result<std::string> api_client::access_token() {
+  if (who_.token) return *who_.token;
+  auto login = current_login();
+  if (login && ends_within(spare_time_elsewhere, *login)) login = refreshed(*login);
+  if (!login) return login.failure();
+  return std::move(login->access_token);
+}
+
 result<void> api_client::log_out(logout_scope scope) {
   if (!who_.logins) return no_login_directory();
-  auto login = who_.logins->find(server_);
+  auto login = find_login();
   if (!login) return login.failure();
   if (!*login) return {};
   const auto* query = scope == logout_scope::global ? "?scope=global" : "";
@@ -166,7 +177,7 @@ result<std::string> api_client::call_with_login(const call_to& what, stored_logi
     login = *std::move(newer);
     return {};
   };
-  const bool was_expired = is_expired(login);
+  const bool was_expired = ends_within(spare_time, login);
   if (was_expired) {
     if (auto done = refresh(); !done) return done.failure();
   }
@@ -198,33 +209,67 @@ result<std::string> api_client::take_grant(const std::string& type, const std::s
   if (!answer) return answer;
   const auto login = login_of(*answer);
   if (!login) return login.failure();
-  if (auto kept = who_.logins->write(server_, *login); !kept) return kept.failure();
+  if (auto kept = who_.logins->write(login_at_, *login); !kept) return kept.failure();
   return answer;
+}
+
+/// How the access tokens begin that the server takes.
+result<std::vector<std::string>> api_client::token_keys() {
+  const auto body = send({"GET", "/api/token-keys", {}, {}}, {});
+  if (!body) {
+    // Nodes of before do not say it.
+    if (body.failure().code() == errc::not_found) return std::vector<std::string>();
+    return body.failure();
+  }
+  const auto answer = parse_answer(*body);
+  if (!answer) return answer.failure();
+  return texts_of(*answer, "token_keys");
+}
+
+/// The login at the server, or the latest one at another node of its cluster. No token goes to a
+/// server that does not know its key.
+result<std::optional<stored_login>> api_client::find_login() {
+  auto found = who_.logins->find(login_at_);
+  if (!found || *found) return found;
+  const auto others = who_.logins->servers();
+  if (others.empty()) return found;
+  const auto keys = token_keys();
+  if (!keys) return keys.failure();
+  for (const auto& other : others) {
+    auto login = who_.logins->find(other);
+    if (!login || !*login) continue;
+    const auto is_signed_by = [&](const std::string& key) {
+      return !key.empty() && (*login)->access_token.starts_with(key + '.');
+    };
+    if (std::ranges::none_of(*keys, is_signed_by)) continue;
+    login_at_ = other;
+    return login;
+  }
+  return found;
 }
 
 result<stored_login> api_client::current_login() {
   if (!who_.logins) return no_login_directory();
-  auto found = who_.logins->find(server_);
+  auto found = find_login();
   if (!found) return found.failure();
-  if (!*found) {
-    return with_advice(
-        error(errc::unauthenticated, "no_login", "nobody is logged in at " + server_));
-  }
+  if (!*found) return nobody();
   return **std::move(found);
 }
 
 result<stored_login> api_client::refreshed(const stored_login& stale) {
-  const auto held = who_.logins->acquire(server_);
+  const auto held = who_.logins->acquire(login_at_);
   if (!held) return held.failure();
-  auto now = current_login();
+  const auto now = who_.logins->find(login_at_);
+  if (!now) return now.failure();
+  if (!*now) return nobody();
   // Another process may have been first.
-  if (!now || (now->access_token != stale.access_token && !is_expired(*now))) return now;
+  if ((*now)->access_token != stale.access_token && !ends_within(spare_time, **now)) return **now;
   const auto granted = take_grant(
-      "refresh_token", json::serialize(json::object{{"refresh_token", now->refresh_token}}));
+      "refresh_token", json::serialize(json::object{{"refresh_token", (*now)->refresh_token}}));
   if (!granted) {
     const auto& failure = granted.failure();
     if (failure.code() != errc::unauthenticated) return failure;
-    if (auto erased = who_.logins->erase(server_); !erased) return erased.failure();
+    if (auto erased = who_.logins->erase(login_at_); !erased) return erased.failure();
     return with_advice(
         error(errc::unauthenticated, "login_expired", "the login at " + server_ + " has ended"));
   }
@@ -233,16 +278,20 @@ result<stored_login> api_client::refreshed(const stored_login& stale) {
 
 /// Unless another process has stored another one meanwhile.
 result<void> api_client::forget(const stored_login& ended) {
-  const auto held = who_.logins->acquire(server_);
+  const auto held = who_.logins->acquire(login_at_);
   if (!held) return held.failure();
-  const auto now = who_.logins->find(server_);
+  const auto now = who_.logins->find(login_at_);
   if (!now) return now.failure();
   const bool is_newer = *now && **now != ended;
-  return is_newer ? result<void>() : who_.logins->erase(server_);
+  return is_newer ? result<void>() : who_.logins->erase(login_at_);
 }
 
-bool api_client::is_expired(const stored_login& login) const {
-  return login.expires_at <= time_.now() + spare_time;
+bool api_client::ends_within(std::chrono::seconds time, const stored_login& login) const {
+  return login.expires_at <= time_.now() + time;
+}
+
+error api_client::nobody() const {
+  return with_advice(error(errc::unauthenticated, "no_login", "nobody is logged in at " + server_));
 }
 
 error api_client::with_advice(error failure) const {

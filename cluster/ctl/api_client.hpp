@@ -1,7 +1,9 @@
 #pragma once
 
+#include <chrono>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "cluster/ctl/http_client.hpp"
 #include "cluster/ctl/token_store.hpp"
@@ -20,14 +22,20 @@ struct credentials {
 /// Which logins end: the stored one, or all of its user.
 enum class logout_scope : uint8_t { local, global };
 
-/// Calls one node's REST API. A login's access token that has expired, or is refused, is replaced
-/// by its refresh token and kept. Errors of all calls: those of http_client::send and the API's
-/// own, with the code that its status stands for; unauthenticated when nobody is logged in.
+/// Calls one node's REST API. A login counts at every node of its cluster: where nobody logged in
+/// at the server itself, the latest one that the server's cluster signed does. An access token that
+/// has expired, or is refused, is replaced by means of its refresh token and kept. Errors of all
+/// calls: those of http_client::send and the API's own, with the code that its status stands for;
+/// unauthenticated when nobody is logged in.
 class api_client {
  public:
   /// `http` and `time` must outlive the object. `server` has no slash at its end.
   api_client(http_client& http, const clock& time, std::string server, credentials who)
-      : http_(http), time_(time), server_(std::move(server)), who_(std::move(who)) {}
+      : http_(http),
+        time_(time),
+        server_(std::move(server)),
+        who_(std::move(who)),
+        login_at_(server_) {}
 
   /// The body of a successful answer. `path` begins with a slash; `body` is JSON, or empty for
   /// none.
@@ -42,6 +50,8 @@ class api_client {
   [[nodiscard]] result<std::string> create(const std::string& path, const std::string& body);
   /// Keeps the login. The body of the answer.
   [[nodiscard]] result<std::string> log_in(const std::string& email, const std::string& password);
+  /// A token that works for some minutes at least, for other programs.
+  [[nodiscard]] result<std::string> access_token();
   /// Ends the stored login, whatever token was given, and forgets it. One that has ended already is
   /// only forgotten; none at all is a success, too.
   [[nodiscard]] result<void> log_out(logout_scope scope);
@@ -61,16 +71,20 @@ class api_client {
   [[nodiscard]] result<std::string> call_with_login(const call_to& what, stored_login& login);
   [[nodiscard]] result<std::string> send(const call_to& what, const std::string& token);
   [[nodiscard]] result<std::string> take_grant(const std::string& type, const std::string& body);
+  [[nodiscard]] result<std::optional<stored_login>> find_login();
+  [[nodiscard]] result<std::vector<std::string>> token_keys();
   [[nodiscard]] result<stored_login> current_login();
   [[nodiscard]] result<stored_login> refreshed(const stored_login& stale);
   [[nodiscard]] result<void> forget(const stored_login& ended);
-  [[nodiscard]] bool is_expired(const stored_login& login) const;
+  [[nodiscard]] bool ends_within(std::chrono::seconds time, const stored_login& login) const;
+  [[nodiscard]] error nobody() const;
   [[nodiscard]] error with_advice(error failure) const;
 
   http_client& http_;
   const clock& time_;
   const std::string server_;
   const credentials who_;
+  std::string login_at_;  ///< The server at which the login was made that counts here.
 };
 
 /// What an answer of the API with a status of 400 or more says. Bodies of other forms (a proxy's

@@ -80,13 +80,11 @@ int watch_stall(void* of, curl_off_t, curl_off_t received, curl_off_t, curl_off_
   return now - under_way.moved_at > under_way.bounds.stall_timeout ? 1 : 0;
 }
 
-/// Whether the end of the body was told apart from the end of the connection (RFC 9112, 6.3; later
-/// versions always do). Otherwise a proxy may have made a whole answer of one that broke off.
+/// Whether the end of the body was told apart from the end of the connection (RFC 9112, 6.3).
+/// Otherwise a proxy may have made a whole answer of one that broke off.
 bool has_marked_end(CURL* curl, long status) {
   constexpr long no_content = 204;
-  long version = 0;
-  curl_easy_getinfo(curl, CURLINFO_HTTP_VERSION, &version);
-  if (version > CURL_HTTP_VERSION_1_1 || status == no_content) return true;
+  if (status == no_content) return true;
   curl_header* found = nullptr;
   const auto has = [&](const char* name) {
     return curl_easy_header(curl, name, 0, CURLH_HEADER, -1, &found) == CURLHE_OK;
@@ -111,10 +109,20 @@ std::optional<std::chrono::seconds> sane_wait(curl_off_t seconds) {
   return std::chrono::seconds(seconds);
 }
 
-/// Whether the connection was lost when the request may have been on its way.
-bool is_broken(CURLcode code) {
-  return code == CURLE_SEND_ERROR || code == CURLE_RECV_ERROR || code == CURLE_GOT_NOTHING ||
-         code == CURLE_PARTIAL_FILE;
+/// Whether any of the request was sent, so that it may have been served, whatever broke later.
+bool was_sent(CURL* curl) {
+  long bytes = 0;
+  curl_easy_getinfo(curl, CURLINFO_REQUEST_SIZE, &bytes);
+  return bytes > 0;
+}
+
+/// libcurl leaves these variables to whoever calls it; curl(1) and OpenSSL know them.
+void name_authorities(CURL* curl) {
+  for (const auto& [variable, option] :
+       {std::pair{"SSL_CERT_FILE", CURLOPT_CAINFO}, std::pair{"SSL_CERT_DIR", CURLOPT_CAPATH}}) {
+    const char* path = std::getenv(variable);
+    if (path != nullptr && *path != '\0') curl_easy_setopt(curl, option, path);
+  }
 }
 
 constexpr const char* uncertain = "it may have been done all the same: look before repeating it";
@@ -169,6 +177,9 @@ class curl_client final : public http_client {
     curl_easy_reset(curl);
     curl_easy_setopt(curl, CURLOPT_URL, request.url.c_str());
     curl_easy_setopt(curl, CURLOPT_PROTOCOLS_STR, "http,https");
+    // Before 8.0.0 libcurl takes an HTTP/2 stream that was reset for a whole answer (curl 48cd032).
+    curl_easy_setopt(curl, CURLOPT_HTTP_VERSION, static_cast<long>(CURL_HTTP_VERSION_1_1));
+    name_authorities(curl);
     curl_easy_setopt(curl, CURLOPT_CUSTOMREQUEST, request.method.c_str());
     // A POST says that it has no body, too: `Content-Length: 0`.
     if (!request.body.empty() || request.method == "POST") {
@@ -221,7 +232,12 @@ class curl_client final : public http_client {
       return {errc::internal, "bad_answer", "the answer of " + request.url + " is too large"};
     }
     if (code == CURLE_OPERATION_TIMEDOUT) return late(request, why);
-    if (is_broken(code)) return broken(request, why);
+    if (code == CURLE_PEER_FAILED_VERIFICATION || code == CURLE_SSL_CACERT_BADFILE) {
+      return error(errc::unavailable, "untrusted_certificate",
+                   "the server's certificate is not trusted (" + why + ")")
+          .hinting("SSL_CERT_FILE=FILE names the authority, where it is one of your own");
+    }
+    if (was_sent(under_way.curl)) return broken(request, why);
     return error(errc::unavailable, "no_connection", "no connection (" + why + ")")
         .hinting("is a node running there? --server URL or STATUSHIVE_SERVER names another one");
   }

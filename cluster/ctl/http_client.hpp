@@ -35,12 +35,12 @@ struct http_answer {
 class http_client {
  public:
   virtual ~http_client() = default;
-  /// An answer of any status is a success. Errors: unavailable `no_connection` when nothing was
-  /// sent, `broken_connection` when the request may have been served; deadline_exceeded `timeout`;
-  /// internal `bad_answer` for more bytes than any answer has. With a sink there is no bound on
-  /// those, nor on the time, as long as some come; further errors are the sink's own. What a sink
-  /// got is the whole body only when the request is a success: one that broke off, or of which that
-  /// cannot be told, is a `broken_connection`.
+  /// An answer of any status is a success. Errors: unavailable `no_connection` or
+  /// `untrusted_certificate` when nothing was sent, `broken_connection` when the request may have
+  /// been served; deadline_exceeded `timeout`; internal `bad_answer` for more bytes than any answer
+  /// has. With a sink there is no bound on those, nor on the time, as long as some come; further
+  /// errors are the sink's own. What a sink got is the whole body only when the request is a
+  /// success: one that broke off, or of which that cannot be told, is a `broken_connection`.
   [[nodiscard]] virtual result<http_answer> send(const http_request& request) = 0;
 };
 
@@ -53,8 +53,9 @@ struct http_limits {
   size_t answer_bytes_max = 16 << 20;
 };
 
-/// Over libcurl. Does not follow redirects, which could carry the token elsewhere. Call it before
-/// other threads exist.
+/// Over libcurl and HTTP/1.1. `SSL_CERT_FILE` and `SSL_CERT_DIR` name authorities as they do for
+/// curl. Does not follow redirects, which could carry the token elsewhere. Call it before other
+/// threads exist.
 [[nodiscard]] std::unique_ptr<http_client> make_http_client(const http_limits& bounds = {});
 
 }  // namespace statushive::ctl

@@ -81,6 +81,19 @@ std::string age_of_ms(const json::object& from, std::string_view name) {
                 : std::string();
 }
 
+std::string age_of_time(const json::object& from, std::string_view name, timestamp now) {
+  const auto moment = parse_rfc3339(text_of(from, name));
+  if (!moment) return {};
+  // The clock of the node may be ahead.
+  const std::chrono::milliseconds age = std::max(now - *moment, timestamp::duration::zero());
+  for (const std::chrono::seconds unit :
+       {std::chrono::seconds(std::chrono::days(1)), std::chrono::seconds(std::chrono::hours(1)),
+        std::chrono::seconds(std::chrono::minutes(1))}) {
+    if (age >= unit) return format_duration(age / unit * unit) + " ago";
+  }
+  return format_duration(std::chrono::floor<std::chrono::seconds>(age)) + " ago";
+}
+
 const json::object& object_of(const json::object& from, std::string_view name) {
   static const json::object nothing;
   const auto* value = from.if_contains(name);

@@ -29,6 +29,9 @@ namespace statushive::ctl {
                                               std::string_view name);
 /// A number of milliseconds, in whole seconds.
 [[nodiscard]] std::string age_of_ms(const boost::json::object& from, std::string_view name);
+/// How long ago a moment was, in the largest unit that fits: `3s ago`.
+[[nodiscard]] std::string age_of_time(const boost::json::object& from, std::string_view name,
+                                      timestamp now);
 /// An empty object when there is none.
 [[nodiscard]] const boost::json::object& object_of(const boost::json::object& from,
                                                    std::string_view name);

@@ -38,6 +38,7 @@ using choose_verb = std::function<void(verb chosen)>;
 /// command_line.cpp has the list.
 void add_login(CLI::App& to, const choose_verb& choose);
 void add_logout(CLI::App& to, const choose_verb& choose);
+void add_token(CLI::App& to, const choose_verb& choose);
 void add_cluster(CLI::App& to, const choose_verb& choose);
 void add_member(CLI::App& to, const choose_verb& choose);
 void add_shard(CLI::App& to, const choose_verb& choose);

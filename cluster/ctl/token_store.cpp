@@ -1,8 +1,10 @@
 #include "cluster/ctl/token_store.hpp"
 
+#include <algorithm>
 #include <cerrno>
 #include <cstring>
 #include <filesystem>
+#include <utility>
 
 #include <boost/json.hpp>
 #include <fcntl.h>
@@ -50,11 +52,30 @@ bool write_all(int fd, std::string_view bytes) {
   return true;
 }
 
-std::optional<stored_login> parse(const std::string& text) {
+/// What a file of ours holds; nothing where there is none, or another one.
+result<std::optional<json::object>> read(const std::string& path) {
+  const file opened(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
+  if (!opened.is_open()) {
+    if (errno == ENOENT) return std::optional<json::object>();
+    return store_failed("read", path);
+  }
+  std::string text(file_bytes_max + 1, '\0');
+  size_t length = 0;
+  while (length < text.size()) {
+    const auto got = ::read(opened.fd(), text.data() + length, text.size() - length);
+    if (got < 0 && errno == EINTR) continue;
+    if (got < 0) return store_failed("read", path);
+    if (got == 0) break;
+    length += static_cast<size_t>(got);
+  }
+  text.resize(length);
   json::error_code failed;
-  const auto value = json::parse(text, failed);
-  if (failed || !value.is_object()) return {};
-  const auto& fields = value.get_object();
+  auto value = json::parse(text, failed);
+  if (length > file_bytes_max || failed || !value.is_object()) return std::optional<json::object>();
+  return std::optional(std::move(value.get_object()));
+}
+
+std::optional<stored_login> parse(const json::object& fields) {
   const auto* access = fields.if_contains("access_token");
   const auto* refresh = fields.if_contains("refresh_token");
   const auto* expires = fields.if_contains("expires_at_ms");
@@ -79,23 +100,30 @@ std::string token_store::path_of(const std::string& server) const {
 }
 
 result<std::optional<stored_login>> token_store::find(const std::string& server) const {
-  const auto path = path_of(server);
-  const file opened(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
-  if (!opened.is_open()) {
-    if (errno == ENOENT) return std::optional<stored_login>();
-    return store_failed("read", path);
+  const auto fields = read(path_of(server));
+  if (!fields) return fields.failure();
+  return *fields ? parse(**fields) : std::nullopt;
+}
+
+std::vector<std::string> token_store::servers() const {
+  std::vector<std::pair<std::filesystem::file_time_type, std::string>> files;
+  std::error_code failed;
+  for (std::filesystem::directory_iterator at(directory_, failed), end; !failed && at != end;
+       at.increment(failed)) {
+    if (at->path().extension() != ".json") continue;
+    std::error_code gone;
+    files.emplace_back(at->last_write_time(gone), at->path().string());
   }
-  std::string text(file_bytes_max + 1, '\0');
-  size_t length = 0;
-  while (length < text.size()) {
-    const auto got = ::read(opened.fd(), text.data() + length, text.size() - length);
-    if (got < 0 && errno == EINTR) continue;
-    if (got < 0) return store_failed("read", path);
-    if (got == 0) break;
-    length += static_cast<size_t>(got);
+  std::ranges::sort(files, std::greater());
+  std::vector<std::string> found;
+  for (const auto& [time, path] : files) {
+    if (found.size() == servers_max) break;
+    const auto fields = read(path);
+    if (!fields || !*fields) continue;
+    const auto* server = (*fields)->if_contains("server");
+    if (server != nullptr && server->is_string()) found.emplace_back(server->get_string());
   }
-  text.resize(length);
-  return length > file_bytes_max ? std::optional<stored_login>() : parse(text);
+  return found;
 }
 
 result<void> token_store::write(const std::string& server, const stored_login& login) const {

@@ -4,6 +4,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "proto/vocabulary/result.hpp"
 #include "proto/vocabulary/time.hpp"
@@ -27,12 +28,15 @@ class token_store {
 
   /// Nothing when there is none, or the file is not one of ours.
   [[nodiscard]] result<std::optional<stored_login>> find(const std::string& server) const;
+  /// Where there are logins, the latest first; at most servers_max.
+  [[nodiscard]] std::vector<std::string> servers() const;
+  static constexpr size_t servers_max = 32;
   /// The file appears whole or not at all, synced.
   [[nodiscard]] result<void> write(const std::string& server, const stored_login& login) const;
   [[nodiscard]] result<void> erase(const std::string& server) const;
 
-  /// Keeps other processes from refreshing the server's login as long as it lives: a refresh token
-  /// works once, and its second use ends the login.
+  /// Keeps other processes from refreshing the server's login as long as it lives: the use of an
+  /// old refresh token ends the login.
   class lock {
    public:
     explicit lock(int fd) : fd_(fd) {}

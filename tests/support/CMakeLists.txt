@@ -54,9 +54,11 @@ target_link_libraries(tests_support_members
 add_library(tests_support_control STATIC cluster/control_nodes.cpp cluster/threaded_network.cpp)
 target_link_libraries(tests_support_control PUBLIC tests_support cluster_control PRIVATE statushive_warnings)
 
-# A misbehaving HTTP server and a name server, for whoever checks or connects.
-add_library(tests_support_servers STATIC servers/dns_server.cpp servers/odd_response.cpp servers/odd_server.cpp)
-target_link_libraries(tests_support_servers PUBLIC tests_support Threads::Threads PRIVATE statushive_warnings)
+# Misbehaving HTTP and HTTPS servers and a name server, for whoever checks or connects.
+add_library(tests_support_servers STATIC servers/dns_server.cpp servers/odd_response.cpp servers/odd_server.cpp
+                                         servers/tls_server.cpp)
+target_link_libraries(tests_support_servers PUBLIC tests_support OpenSSL::SSL Threads::Threads
+                      PRIVATE statushive_warnings)
 
 add_library(tests_support_certificates STATIC cluster/member_certificates.cpp)
 target_link_libraries(tests_support_certificates PUBLIC tests_support cluster_certificates PRIVATE statushive_warnings)

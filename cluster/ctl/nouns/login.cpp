@@ -46,14 +46,22 @@ result<void> log_out(context& with, logout_scope scope) {
   return {};
 }
 
+result<void> print_token(context& with) {
+  with.doing = "print a token for " + with.api.server();
+  const auto token = with.api.access_token();
+  if (!token) return token.failure();
+  with.io.out << *token << '\n';
+  return {};
+}
+
 }  // namespace
 
 void add_login(CLI::App& to, const choose_verb& choose) {
   auto* login =
       add_verb(to, "login", "Log in with e-mail address and password",
                "Asks the password, or reads it from stdin where there is no terminal, and keeps a "
-               "token in\n~/.config/statushive. With -o json it prints the user and the server, "
-               "without tokens.\n\n" +
+               "token in\n~/.config/statushive, which counts at every node of the cluster. With -o "
+               "json it prints the\nuser and the server, without tokens.\n\n" +
                    examples_text({"statushivectl login --email ada@example.com",
                                   "statushivectl login --email ada@example.com < password-file"}));
   const auto email = std::make_shared<std::string>();
@@ -75,6 +83,16 @@ void add_logout(CLI::App& to, const choose_verb& choose) {
       return log_out(with, *everywhere ? logout_scope::global : logout_scope::local);
     });
   });
+}
+
+void add_token(CLI::App& to, const choose_verb& choose) {
+  auto* token =
+      add_verb(to, "token", "Print an access token, for curl and other programs",
+               "It is the login's, and works for some minutes at least. Programs that run for "
+               "longer need a key:\n`statushivectl key create`.\n\n" +
+                   examples_text({"curl -H \"Authorization: Bearer $(statushivectl token)\" "
+                                  "http://127.0.0.1:8080/api/monitors"}));
+  token->callback([choose] { choose(print_token); });
 }
 
 }  // namespace statushive::ctl

@@ -25,7 +25,7 @@ std::string path_of(const std::string& id) {
   return "/api/monitors/" + percent_encoded(id);
 }
 
-std::string render_list(const json::object& answer) {
+std::string render_list(const json::object& answer, timestamp now) {
   using enum table::alignment;
   table monitors({{"ID"},
                   {"NAME"},
@@ -38,7 +38,7 @@ std::string render_list(const json::object& answer) {
     monitors.add({text_of(*monitor, "id"), text_of(*monitor, "name"), text_of(*monitor, "state"),
                   duration_of_seconds(*monitor, "interval_seconds"),
                   number_of(*monitor, "last_response_ms", "ms"),
-                  text_of(*monitor, "last_checked_at"), text_of(*monitor, "url")});
+                  age_of_time(*monitor, "last_checked_at", now), text_of(*monitor, "url")});
   }
   return monitors.str();
 }
@@ -105,7 +105,9 @@ result<void> list_monitors(context& with, const list_arguments& wanted) {
   if (!wanted.tag.empty()) path += "&tag=" + percent_encoded(wanted.tag);
   const auto answer = with.api.call("GET", path);
   if (!answer) return answer.failure();
-  return print_page(with, *answer, "monitors", render_list);
+  return print_page(with, *answer, "monitors", [&](const json::object& monitors) {
+    return render_list(monitors, with.time.now());
+  });
 }
 
 result<void> show_monitor(context& with, const std::string& id) {

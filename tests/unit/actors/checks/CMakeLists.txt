@@ -2,5 +2,5 @@ statushive_tests(
   unit/actors/checks
   SUITES check_engine check_engine_load check_engine_tls check_queue failure_classification redirect resolver
          transfer_set
-  SOURCES engine_fixture.cpp tls_server.cpp
-  LINK tests_support_servers actors_checks OpenSSL::SSL CURL::libcurl PkgConfig::cares)
+  SOURCES engine_fixture.cpp
+  LINK tests_support_servers actors_checks CURL::libcurl PkgConfig::cares)

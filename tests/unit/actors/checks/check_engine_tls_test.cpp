@@ -8,8 +8,8 @@
 #include "engine_fixture.hpp"
 #include "tests/support/servers/dns_server.hpp"
 #include "tests/support/servers/odd_server.hpp"
+#include "tests/support/servers/tls_server.hpp"
 #include "tests/support/temporary_directory.hpp"
-#include "tls_server.hpp"
 
 namespace statushive::checks {
 

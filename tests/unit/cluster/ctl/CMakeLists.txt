@@ -4,4 +4,4 @@ statushive_tests(
          ctl_exit_code ctl_help ctl_http_client ctl_incident ctl_key ctl_monitor ctl_password_prompt
          ctl_settings ctl_status_page ctl_storage ctl_table ctl_token_store ctl_user ctl_released
   SOURCES ctl_promises.cpp
-  LINK tests_support_released cluster_ctl cluster_identity archive_fixture)
+  LINK tests_support_released tests_support_servers cluster_ctl cluster_identity archive_fixture)

@@ -1,3 +1,5 @@
+#include <filesystem>
+
 #include <boost/test/unit_test.hpp>
 
 #include "cluster/ctl/api_client.hpp"
@@ -167,6 +169,115 @@ BOOST_AUTO_TEST_CASE(a_download_that_breaks_off_or_is_not_wanted_fails_and_is_no
   BOOST_TEST(download().failure().reason() == "disk_full");
   BOOST_TEST(got.size() == 1u);
   BOOST_TEST(http.requests.size() == 2u);
+}
+
+BOOST_AUTO_TEST_SUITE_END()
+
+namespace {
+
+/// Somebody is logged in at another node than the one that is asked.
+struct elsewhere_fixture : ctl_fixture {
+  elsewhere_fixture() { keep(time.now() + 1h); }
+  void keep(timestamp expires) {
+    BOOST_REQUIRE(logins.write(elsewhere, {"key-1.claims.signature", "r1", expires}).has_value());
+  }
+  void answer_keys() { answer(200, R"({"token_keys":["key-2","key-1"]})"); }
+  void answer_list() { answer(200, R"({"monitors":[],"total":0})"); }
+
+  static constexpr auto elsewhere = "https://lost.example.com:8080";
+};
+
+}  // namespace
+
+BOOST_FIXTURE_TEST_SUITE(ctl_logins_elsewhere, elsewhere_fixture)
+
+BOOST_AUTO_TEST_CASE(a_login_counts_at_every_node_of_its_cluster) {
+  answer_keys();
+  answer_list();
+  BOOST_TEST(run("monitor list") == 0);
+  BOOST_REQUIRE(http.requests.size() == 2u);
+  BOOST_TEST(http.requests[0].url == "http://127.0.0.1:8080/api/token-keys");
+  BOOST_TEST(http.requests[0].bearer_token == "");
+  BOOST_TEST(http.requests[1].bearer_token == "key-1.claims.signature");
+}
+
+BOOST_AUTO_TEST_CASE(no_token_goes_to_a_server_that_does_not_know_its_key) {
+  for (const auto* keys : {R"({"token_keys":["key-9"]})", R"({"token_keys":[]})", "{}",
+                           R"({"token_keys":["", "key", "key-1.claims.signature"]})"}) {
+    answer(200, keys);
+    BOOST_TEST(run("monitor list") == 6);
+    BOOST_TEST(err.str().starts_with("error: list monitors: nobody is logged in at"));
+  }
+  answer(404, R"({"error":"there is nothing at this path","code":"not_found"})");
+  BOOST_TEST(run("monitor list") == 6);
+  answer(error(errc::unavailable, "no_connection", "no connection (refused)"));
+  BOOST_TEST(run("monitor list") == 4);
+  for (const auto& sent : http.requests)
+    BOOST_TEST(sent.bearer_token == "");
+}
+
+BOOST_AUTO_TEST_CASE(of_several_logins_the_servers_own_comes_first_then_the_latest) {
+  const ctl::stored_login later{"key-2.claims.signature", "r2", time.now() + 1h};
+  BOOST_REQUIRE(logins.write("http://other", later).has_value());
+  std::filesystem::last_write_time(logins.path_of(elsewhere),
+                                   std::filesystem::file_time_type::clock::now() - 1h);
+  answer_keys();
+  answer_list();
+  BOOST_TEST(run("monitor list") == 0);
+  BOOST_TEST(http.requests.back().bearer_token == "key-2.claims.signature");
+  keep_login(time.now() + 1h);
+  answer_list();
+  BOOST_TEST(run("monitor list") == 0);
+  BOOST_TEST(http.requests.back().bearer_token == "old-access");
+}
+
+BOOST_AUTO_TEST_CASE(it_is_renewed_where_one_asks_and_kept_where_it_was) {
+  keep(time.now());
+  answer_keys();
+  answer(200, grant("key-2.new.signature", "r2", time.now() + 1h));
+  answer_list();
+  BOOST_TEST(run("monitor list") == 0);
+  BOOST_TEST(http.requests[1].url ==
+             "http://127.0.0.1:8080/auth/v1/token?grant_type=refresh_token");
+  BOOST_TEST(http.requests[1].body == R"({"refresh_token":"r1"})");
+  BOOST_TEST(logins.find(elsewhere).value()->refresh_token == "r2");
+  BOOST_TEST(!logins.find(ctl::default_server).value().has_value());
+}
+
+BOOST_AUTO_TEST_CASE(a_logout_ends_it) {
+  answer_keys();
+  answer(204, "");
+  BOOST_TEST(run("logout") == 0);
+  BOOST_TEST(http.requests.back().bearer_token == "key-1.claims.signature");
+  BOOST_TEST(logins.servers().empty());
+}
+
+BOOST_AUTO_TEST_SUITE_END()
+
+BOOST_FIXTURE_TEST_SUITE(ctl_tokens, ctl_fixture)
+
+BOOST_AUTO_TEST_CASE(a_token_is_printed_for_other_programs) {
+  keep_login(time.now() + 1h);
+  BOOST_TEST(run("token") == 0);
+  BOOST_TEST(out.str() == "old-access\n");
+  BOOST_TEST(http.requests.empty());
+  variables["STATUSHIVE_TOKEN"] = "key";
+  BOOST_TEST(run("token") == 0);
+  BOOST_TEST(out.str() == "key\n");
+}
+
+BOOST_AUTO_TEST_CASE(a_printed_token_lasts_for_some_minutes) {
+  keep_login(time.now() + 5min);
+  answer(200, grant("new-access", "new-refresh", time.now() + 1h));
+  BOOST_TEST(run("token") == 0);
+  BOOST_TEST(out.str() == "new-access\n");
+  BOOST_TEST(logins.find(ctl::default_server).value()->refresh_token == "new-refresh");
+}
+
+BOOST_AUTO_TEST_CASE(without_a_login_there_is_no_token) {
+  BOOST_TEST(run("token") == 6);
+  BOOST_TEST(out.str() == "");
+  BOOST_TEST(err.str().starts_with("error: print a token for http://127.0.0.1:8080: nobody is"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

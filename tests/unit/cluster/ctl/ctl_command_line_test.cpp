@@ -161,7 +161,24 @@ BOOST_AUTO_TEST_CASE(json_is_the_body_as_it_came) {
   BOOST_TEST(run("--output json member list") == 0);
 }
 
+BOOST_AUTO_TEST_CASE(the_last_check_was_some_time_ago) {
+  const auto shown = [&](std::chrono::milliseconds age) {
+    time.step_wall(*parse_rfc3339("2026-11-23T08:30:00Z") + age - time.now());
+    answer(200, R"({"monitors":[)" + std::string(monitor_json) + R"(],"total":1})");
+    BOOST_TEST(run("monitor list") == 0);
+    const auto end = out.str().find(" ago");
+    return out.str().substr(out.str().rfind("  ", end) + 2, end - out.str().rfind("  ", end) - 2);
+  };
+  BOOST_TEST(shown(-5s) == "0s");
+  BOOST_TEST(shown(999ms) == "0s");
+  BOOST_TEST(shown(59'999ms) == "59s");
+  BOOST_TEST(shown(119s) == "1m");
+  BOOST_TEST(shown(23h + 59min) == "23h");
+  BOOST_TEST(shown(24h * 400) == "400d");
+}
+
 BOOST_AUTO_TEST_CASE(monitors_are_a_table_and_what_is_left_out_is_said) {
+  time.step_wall(*parse_rfc3339("2026-11-23T08:30:03.5Z") - time.now());
   answer(200, R"({"monitors":[)" + std::string(monitor_json) +
                   R"(,{"id":"0190a5b2-0000-7000-8000-000000000002","name":"Blog",)"
                   R"("url":"https://example.org/",)"
@@ -173,12 +190,12 @@ BOOST_AUTO_TEST_CASE(monitors_are_a_table_and_what_is_left_out_is_said) {
              "http://127.0.0.1:8080/api/monitors?limit=2&offset=1&active=true&tag=a%26b");
   BOOST_TEST(
       out.str() ==
-      "ID                                    NAME  STATE    INTERVAL  RESPONSE  LAST CHECKED   "
-      "           URL\n"
-      "0190a5b2-0000-7000-8000-000000000001  Shop  up          4m10s     234ms  "
-      "2026-11-23T08:30:00.000Z  https://example.com/\n"
-      "0190a5b2-0000-7000-8000-000000000002  Blog  pending        1m         -  -              "
-      "           https://example.org/\n");
+      "ID                                    NAME  STATE    INTERVAL  RESPONSE  LAST CHECKED  "
+      "URL\n"
+      "0190a5b2-0000-7000-8000-000000000001  Shop  up          4m10s     234ms  3s ago        "
+      "https://example.com/\n"
+      "0190a5b2-0000-7000-8000-000000000002  Blog  pending        1m         -  -             "
+      "https://example.org/\n");
   BOOST_TEST(err.str() == "hint: 2 of 7 are shown, see --limit and --offset\n");
 }
 

@@ -9,6 +9,8 @@
 
 #include "cluster/ctl/http_client.hpp"
 #include "tests/support/eventually.hpp"
+#include "tests/support/servers/tls_server.hpp"
+#include "tests/support/temporary_directory.hpp"
 
 BOOST_AUTO_TEST_SUITE(ctl_http_client_test)
 
@@ -174,6 +176,46 @@ BOOST_AUTO_TEST_CASE(a_port_where_nobody_listens_is_unavailable) {
   BOOST_TEST((answer.failure().code() == errc::unavailable));
   BOOST_TEST(answer.failure().reason() == "no_connection");
   BOOST_TEST(!answer.failure().hint().empty());
+}
+
+BOOST_AUTO_TEST_CASE(whatever_breaks_once_the_request_is_out_is_a_broken_connection) {
+  // Closed without a word, bytes that are no HTTP, a chunk without a size, a header without end.
+  for (const auto* answer : {"\n", "SSH-2.0-OpenSSH_9.2\r\n\r\n",
+                             "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nxyz\r\n",
+                             "HTTP/1.1 200 OK\r\nContent-Le",
+                             "HTTP/1.1 200 OK\r\nContent-Encoding: gzip\r\nTransfer-Encoding: "
+                             "chunked\r\n\r\n3\r\nabc\r\n"}) {
+    one_answer_server server(answer);
+    const auto sent = ctl::make_http_client()->send({"POST", server.url() + "/", "", "{}"});
+    BOOST_REQUIRE_MESSAGE(!sent.has_value(), answer);
+    BOOST_TEST(sent.failure().reason() == "broken_connection", answer);
+    BOOST_TEST(!sent.failure().hint().empty());
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_certificate_that_is_not_trusted_is_named_and_can_be_trusted) {
+  const tests::temporary_directory directory;
+  const tests::identity own({.name = "localhost"});
+  own.save(directory / "own.pem");
+  const auto sent_to = [](const std::string& url) {
+    const auto answer = ctl::make_http_client()->send({"GET", url, "secret", ""});
+    return answer ? std::to_string(answer->status) : answer.failure().reason();
+  };
+  const tests::tls_server server({.who = &own});
+  ::unsetenv("SSL_CERT_FILE");
+  const auto refused =
+      ctl::make_http_client()->send({"POST", server.url("localhost"), "secret", "{}"});
+  BOOST_REQUIRE(!refused.has_value());
+  BOOST_TEST((refused.failure().code() == errc::unavailable));
+  BOOST_TEST(refused.failure().message().starts_with("the server's certificate is not trusted ("));
+  BOOST_TEST(refused.failure().hint().find("SSL_CERT_FILE") != std::string::npos);
+
+  ::setenv("SSL_CERT_FILE", (directory / "own.pem").c_str(), 1);
+  BOOST_TEST(sent_to(server.url("localhost")) == "200");
+  BOOST_TEST(sent_to(server.url("127.0.0.1")) == "untrusted_certificate");
+  ::setenv("SSL_CERT_FILE", (directory / "none.pem").c_str(), 1);
+  BOOST_TEST(sent_to(server.url("localhost")) == "untrusted_certificate");
+  ::unsetenv("SSL_CERT_FILE");
 }
 
 BOOST_AUTO_TEST_CASE(an_answer_that_breaks_off_is_a_broken_connection) {

@@ -64,6 +64,25 @@ BOOST_AUTO_TEST_CASE(a_new_login_replaces_the_old_one_and_leaves_nothing_else) {
   BOOST_TEST(files == 1u);
 }
 
+BOOST_AUTO_TEST_CASE(the_servers_with_a_login_are_known_the_latest_first) {
+  BOOST_TEST(store.servers().empty());
+  const std::vector<std::string> wanted{"https://b.example/path", "http://10.0.0.1:8080",
+                                        "http://c"};
+  auto written_at = std::filesystem::file_time_type::clock::now();
+  for (const auto& one : wanted) {
+    BOOST_REQUIRE(store.write(one, login).has_value());
+    std::filesystem::last_write_time(store.path_of(one), written_at);
+    written_at -= std::chrono::hours(1);
+  }
+  (void)store.acquire("http://locked-only").value();
+  BOOST_REQUIRE(store.write(server, login).has_value());
+  overwrite("no login");
+  BOOST_TEST(store.servers() == wanted, boost::test_tools::per_element());
+  for (size_t i = 0; i < token_store::servers_max; ++i)
+    BOOST_REQUIRE(store.write("http://" + std::to_string(i), login).has_value());
+  BOOST_TEST(store.servers().size() == token_store::servers_max);
+}
+
 BOOST_AUTO_TEST_CASE(an_erased_login_is_gone) {
   BOOST_TEST(store.erase(server).has_value());
   BOOST_REQUIRE(store.write(server, login).has_value());

@@ -1,4 +1,4 @@
-#include "tls_server.hpp"
+#include "tests/support/servers/tls_server.hpp"
 
 #include <array>
 #include <cstdio>
