@@ -91,22 +91,21 @@ address=$(sed -nE 's/^statushived ready http=([^ ]+) .*/\1/p' "$ready")
 
 echo
 echo "StatusHive runs on http://$address ($([ $is_new = yes ] && echo new || echo existing) data in $data_dir)"
+login="statushivectl login --email ${STATUSHIVE_ADMIN_EMAIL:-admin@localhost}"
 if [ -r "$data_dir/admin-password" ]; then
-  password=$(cat "$data_dir/admin-password")
-  [ $is_new = no ] || printf '  e-mail    %s\n  password  %s (kept in %s/admin-password)\n' \
-    "${STATUSHIVE_ADMIN_EMAIL:-admin@localhost}" "$password" "$data_dir"
-  cat <<TEXT
-
-Log in and list the monitors:
-  TOKEN=\$(curl -s 'http://$address/auth/v1/token?grant_type=password' -d '{"email":"${STATUSHIVE_ADMIN_EMAIL:-admin@localhost}","password":"'\$(cat $data_dir/admin-password)'"}' | sed 's/.*"access_token":"\([^"]*\)".*/\1/')
-  curl -s http://$address/api/monitors -H "Authorization: Bearer \$TOKEN"
-TEXT
+  login+=" < $data_dir/admin-password"
 else
-  cat <<TEXT
-  log in with the e-mail and password that STATUSHIVE_ADMIN_EMAIL and STATUSHIVE_ADMIN_PASSWORD gave at the first start:
-  build/release/bin/statushivectl --server http://$address login --email E
-TEXT
+  login+="   # with the password that STATUSHIVE_ADMIN_PASSWORD gave at the first start"
 fi
-echo
-echo "Ctrl-C stops the node."
+cat <<TEXT
+It is operated with commands, not with a browser. In another terminal:
+  export PATH=$here/build/release/bin:\$PATH STATUSHIVE_SERVER=http://$address
+  $login
+  statushivectl monitor create Shop https://example.com/
+  statushivectl monitor list
+  curl -H "Authorization: Bearer \$(statushivectl token)" http://$address/api/monitors
+
+Documentation of the API: http://$address/docs
+Ctrl-C stops the node.
+TEXT
 finish
