@@ -8,7 +8,7 @@ statushive_library(
   SOURCES
     error.cpp event_position.cpp figures.cpp histogram.cpp ids.cpp network.cpp random.cpp text.cpp time.cpp url.cpp worker.cpp
   APART url.cpp
-  PRIVATE Boost::url)
+  PRIVATE Boost::url PkgConfig::libidn2)
 if(STATUSHIVE_TEST_CLOCK)
   target_compile_definitions(proto_vocabulary PRIVATE STATUSHIVE_TEST_CLOCK)
 endif()
@@ -16,7 +16,7 @@ endif()
 statushive_library(
   proto/fields
   HEADERS
-    answer_field.hpp changes.hpp field.hpp json_value.hpp json_writer.hpp member_type.hpp one_of.hpp
+    answer_field.hpp changes.hpp field.hpp json_value.hpp json_writer.hpp meant.hpp member_type.hpp one_of.hpp
     optional_values.hpp record.hpp record_json.hpp resource.hpp
   SOURCES field.cpp json_value.cpp json_writer.cpp parse_json.cpp record.cpp record_json.cpp
   PUBLIC proto_vocabulary

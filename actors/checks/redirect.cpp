@@ -13,38 +13,6 @@ struct url_deleter {
   void operator()(CURLU* url) const { curl_url_cleanup(url); }
 };
 
-bool is_hex(char c) {
-  return std::isxdigit(static_cast<unsigned char>(c)) != 0;
-}
-
-bool may_follow_authority(char c) {
-  const auto byte = static_cast<unsigned char>(c);
-  return byte < 0x80 && (std::isalnum(byte) != 0 ||
-                         std::string_view("-._~!$&'()*+,;=:@/?").find(c) != std::string_view::npos);
-}
-
-/// Servers put brackets, quotes and bars raw into queries; browsers accept that, RFC 3986 does not.
-std::string encode_behind_authority(std::string_view url) {
-  const auto scheme_end = url.find("://");
-  if (scheme_end == std::string_view::npos) return std::string(url);
-  const auto from = std::min(url.find_first_of("/?", scheme_end + 3), url.size());
-  std::string encoded(url.substr(0, from));
-  for (size_t i = from; i < url.size(); ++i) {
-    const bool is_escape =
-        url[i] == '%' && i + 2 < url.size() && is_hex(url[i + 1]) && is_hex(url[i + 2]);
-    if (is_escape || may_follow_authority(url[i])) {
-      encoded += url[i];
-      continue;
-    }
-    constexpr std::string_view digits = "0123456789ABCDEF";
-    const auto byte = static_cast<unsigned char>(url[i]);
-    encoded += '%';
-    encoded += digits[byte >> 4];
-    encoded += digits[byte & 15];
-  }
-  return encoded;
-}
-
 }  // namespace
 
 bool is_redirect(uint16_t status) {
@@ -66,10 +34,10 @@ std::string redirect_url(const std::string& base, const std::string& location) {
     return location;
   }
   char* text = nullptr;
-  if (curl_url_get(url.get(), CURLUPART_URL, &text, CURLU_PUNYCODE) != CURLUE_OK) return location;
-  auto encoded = encode_behind_authority(text);
+  if (curl_url_get(url.get(), CURLUPART_URL, &text, 0) != CURLUE_OK) return location;
+  auto absolute = browser_url(text);
   curl_free(text);
-  return encoded;
+  return absolute;
 }
 
 bool has_foreign_scheme(std::string_view url) {

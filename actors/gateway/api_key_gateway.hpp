@@ -25,6 +25,7 @@ struct shown_api_key {
 struct api_key_query {
   uint32_t limit = 50;
   uint32_t offset = 0;
+  std::optional<std::string> name = {};  ///< Only what is called so.
 };
 
 inline constexpr uint32_t api_key_list_limit_max = 100;

@@ -41,6 +41,7 @@ struct monitor_query {
   std::optional<std::string> tag;
   uint32_t limit = 50;
   uint32_t offset = 0;
+  std::optional<std::string> name = {};  ///< Only what is called so.
 };
 
 /// A spec of which the interval may be left to the account's plan.

@@ -1,6 +1,8 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
+#include <string>
 #include <vector>
 
 #include "actors/gateway/reply.hpp"
@@ -14,6 +16,7 @@ inline constexpr uint32_t owned_list_limit_max = 100;
 struct owned_query {
   uint32_t limit = 50;
   uint32_t offset = 0;
+  std::optional<std::string> name = {};  ///< Only what is called so.
 };
 
 template <owned_spec Spec>

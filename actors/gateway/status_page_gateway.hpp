@@ -17,6 +17,7 @@ inline constexpr uint32_t status_page_list_limit_max = 100;
 struct status_page_query {
   uint32_t limit = 50;
   uint32_t offset = 0;
+  std::optional<std::string> name = {};  ///< Only what is called so.
 };
 
 struct status_page_list {

@@ -8,6 +8,7 @@
 
 #include "cluster/ctl/duration.hpp"
 #include "proto/model/plan.hpp"
+#include "proto/vocabulary/text.hpp"
 
 namespace statushive::ctl {
 namespace {
@@ -56,7 +57,7 @@ std::shared_ptr<std::string> add_id(CLI::App& to, const std::string& description
 
 std::shared_ptr<std::vector<std::string>> add_ids(CLI::App& to, const std::string& description) {
   auto ids = std::make_shared<std::vector<std::string>>();
-  to.add_option("ID", *ids, description)->required()->check(is_given);
+  to.add_option("ID", *ids, description)->required()->check(is_given)->allow_extra_args(false);
   return ids;
 }
 
@@ -84,6 +85,10 @@ std::optional<std::chrono::milliseconds> given_duration(const std::string& text)
 
 void expect_one_of(CLI::Option& option, const std::vector<std::string>& values) {
   option.type_name(joined(values, {&value_separator, 1}));
+  option.transform([values](const std::string& given) {
+    const auto meant = std::ranges::find(values, folded_name(given), folded_name);
+    return meant == values.end() ? given : *meant;
+  });
   option.check([values](const std::string& given) {
     if (std::find(values.begin(), values.end(), given) != values.end()) return std::string();
     return "'" + given + "' is none of " + joined(values);

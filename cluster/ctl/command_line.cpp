@@ -11,7 +11,9 @@
 #include "cluster/ctl/completion.hpp"
 #include "cluster/ctl/help.hpp"
 #include "cluster/ctl/noun.hpp"
+#include "cluster/ctl/resource_names.hpp"
 #include "proto/vocabulary/network.hpp"
+#include "proto/vocabulary/text.hpp"
 
 namespace statushive::ctl {
 namespace {
@@ -26,6 +28,8 @@ constexpr std::array nouns = {add_login,       add_logout,   add_token,
                               add_doctor};
 
 constexpr const char* footer = R"(A noun's commands: statushivectl NOUN --help
+
+ID stands for an id, its first or last letters, or a name: statushivectl monitor show Shop
 
 Environment:
   STATUSHIVE_SERVER    for --server
@@ -53,8 +57,8 @@ struct global_options {
 };
 
 /// The innermost of program, noun and verb that the arguments name.
-const CLI::App& innermost(const CLI::App& app) {
-  const auto* at = &app;
+CLI::App& innermost(CLI::App& app) {
+  auto* at = &app;
   while (!at->get_subcommands().empty())
     at = at->get_subcommands().front();
   return *at;
@@ -71,7 +75,7 @@ std::string understood(const CLI::App& app) {
 }
 
 /// What is wrong with the arguments. The parser does not say which nouns or verbs there are.
-std::string sentence_about(const CLI::ParseError& mistake, const CLI::App& app) {
+std::string sentence_about(const CLI::ParseError& mistake, CLI::App& app) {
   const auto& at = innermost(app);
   const auto choices = at.get_subcommands([](const CLI::App*) { return true; });
   if (mistake.get_name() != "RequiredError" || choices.empty()) return mistake.what();
@@ -93,7 +97,7 @@ std::string chosen(const std::string& option, const console& io, const std::stri
 
 /// Without a slash at its end. Errors: invalid_argument.
 result<std::string> server_of(const global_options& given, const console& io) {
-  auto server = chosen(given.server, io, "STATUSHIVE_SERVER", default_server);
+  auto server = browser_url(chosen(given.server, io, "STATUSHIVE_SERVER", default_server));
   const auto where = given.server.empty() ? "STATUSHIVE_SERVER" : "--server";
   if (auto target = parse_url(server); !target) {
     return error(errc::invalid_argument, "invalid_server",
@@ -112,7 +116,8 @@ result<std::string> server_of(const global_options& given, const console& io) {
 /// What goes into a header. Errors: invalid_argument.
 result<std::string> header_text(const std::string& option, const console& io,
                                 const std::string& variable, const std::string& what) {
-  auto text = chosen(option, io, variable, {});
+  const auto given = chosen(option, io, variable, {});
+  const std::string text(trimmed(given));
   const bool is_plain =
       std::all_of(text.begin(), text.end(), [](char c) { return c > ' ' && c < '\x7f'; });
   if (is_plain) return text;
@@ -151,8 +156,9 @@ exit_code print(const console& io, const std::string& what, const std::string& t
   return printed ? exit_code::ok : failed(io, what, printed.failure());
 }
 
-exit_code run_verb(const verb& wanted, const global_options& given, const std::string& what,
-                   console& io, http_client& http, const clock& time) {
+exit_code run_verb(const verb& wanted, const global_options& given, CLI::App& app, console& io,
+                   http_client& http, const clock& time) {
+  const auto what = understood(app);
   const auto server = server_of(given, io);
   if (!server) return failed(io, what, server.failure());
   auto who = credentials_of(given, io);
@@ -160,6 +166,9 @@ exit_code run_verb(const verb& wanted, const global_options& given, const std::s
   api_client api(http, time, *server, *std::move(who));
   const auto format = given.output == "json" ? output_format::json : output_format::table;
   context with{io, api, time, format, what};
+  if (auto named = resolve_names(with, innermost(app)); !named) {
+    return failed(io, with.doing, named.failure());
+  }
   if (auto done = wanted(with); !done) return failed(io, with.doing, done.failure());
   if (auto printed = flush(io); !printed) return failed(io, with.doing, printed.failure());
   return with.outcome;
@@ -199,6 +208,12 @@ exit_code run(const std::vector<std::string>& arguments, console& io, http_clien
   add_completion(app, script);
   app.footer(footer);
 
+  for (const auto& one : arguments) {
+    if (is_utf8(one)) continue;
+    return failed(io, app.get_name(),
+                  error(errc::invalid_argument, "usage", "'" + one + "' is not UTF-8")
+                      .hinting("set the terminal to UTF-8, or write it without accents"));
+  }
   auto reversed = arguments;
   std::reverse(reversed.begin(), reversed.end());  // As the parser wants them.
   try {
@@ -214,7 +229,7 @@ exit_code run(const std::vector<std::string>& arguments, console& io, http_clien
                       .hinting(where + " --help"));
   }
   if (!script.empty()) return print(io, understood(app), script);
-  return run_verb(wanted, given, understood(app), io, http, time);
+  return run_verb(wanted, given, app, io, http, time);
 }
 
 }  // namespace statushive::ctl

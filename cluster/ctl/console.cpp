@@ -53,7 +53,10 @@ void advise(const console& io, const std::string& hint) {
 result<std::string> read_line(std::istream& in, size_t bytes_max) {
   std::string line;
   for (auto c = in.get(); c != std::istream::traits_type::eof(); c = in.get()) {
-    if (c == '\n') return line;
+    if (c == '\n') {
+      if (line.ends_with('\r')) line.pop_back();
+      return line;
+    }
     if (line.size() == bytes_max) {
       return error(errc::invalid_argument, "line_too_long",
                    "the line has more than " + std::to_string(bytes_max) + " bytes");

@@ -32,8 +32,8 @@ void report(const console& io, const std::string& what, const error& why);
 /// `hint: <what to do>` alone.
 void advise(const console& io, const std::string& hint);
 
-/// One line of the input without its end, at most `bytes_max` long. Errors: invalid_argument when
-/// there is none, or a longer one.
+/// One line of the input without its end, which Windows writes as two characters, at most
+/// `bytes_max` long. Errors: invalid_argument when there is none, or a longer one.
 [[nodiscard]] result<std::string> read_line(std::istream& in, size_t bytes_max);
 
 }  // namespace statushive::ctl

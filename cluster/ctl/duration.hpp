@@ -12,8 +12,8 @@ namespace statushive::ctl {
 /// it back. REQUIRES: not negative
 [[nodiscard]] std::string format_duration(std::chrono::milliseconds length);
 
-/// A whole number of seconds (`60`), or numbers with the units d, h, m, s and ms, from the largest
-/// to the smallest and each once (`4m10s`); up to 1000 days. Errors: invalid_argument.
+/// A number of seconds (`60`), or numbers with units from the largest to the smallest, each once:
+/// `4m10s`, `1.5 h`, `5 min`, `90 seconds`, `2w`; up to 1000 days. Errors: invalid_argument.
 [[nodiscard]] result<std::chrono::milliseconds> parse_duration(std::string_view text);
 
 }  // namespace statushive::ctl

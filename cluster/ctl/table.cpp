@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <cassert>
+#include <clocale>
+#include <cwchar>
 
 #include "proto/vocabulary/text.hpp"
 
@@ -17,9 +19,24 @@ bool is_control(std::string_view character) {
   return lead == 0xc2 && static_cast<unsigned char>(character[1]) < 0xa0;
 }
 
-size_t characters(std::string_view text) {
-  return static_cast<size_t>(
-      std::count_if(text.begin(), text.end(), [](char c) { return (c & 0xc0) != 0x80; }));
+/// How many columns of a terminal the text takes: two for each wide character, none for what only
+/// changes the one before. The locale that knows is in every glibc since 2.35 (locale(7)), and the
+/// process may have another.
+size_t width_of(std::string_view text) {
+  static const locale_t unicode = ::newlocale(LC_CTYPE_MASK, "C.UTF-8", nullptr);
+  if (unicode == nullptr) return utf8_characters(text);
+  const auto before = ::uselocale(unicode);
+  size_t count = 0;
+  while (!text.empty()) {
+    wchar_t character = 0;
+    std::mbstate_t state{};
+    const auto bytes = std::mbrtowc(&character, text.data(), text.size(), &state);
+    const bool is_one = bytes > 0 && bytes <= text.size();
+    count += static_cast<size_t>(is_one ? std::max(::wcwidth(character), 0) : 1);
+    text.remove_prefix(is_one ? bytes : 1);
+  }
+  ::uselocale(before);
+  return count;
 }
 
 std::string cell_text(std::string_view text) {
@@ -54,9 +71,9 @@ void table::add(std::vector<std::string> cells) {
 std::string table::str() const {
   std::vector<size_t> widths;
   for (size_t i = 0; i < columns_.size(); ++i) {
-    auto width = characters(columns_[i].header);
+    auto width = width_of(columns_[i].header);
     for (const auto& row : rows_)
-      width = std::max(width, characters(row[i]));
+      width = std::max(width, width_of(row[i]));
     widths.push_back(width);
   }
   std::string text;
@@ -64,7 +81,7 @@ std::string table::str() const {
     std::string line;
     for (size_t i = 0; i < columns_.size(); ++i) {
       const std::string& cell = cell_of(i);
-      const std::string padding(widths[i] - characters(cell), ' ');
+      const std::string padding(widths[i] - width_of(cell), ' ');
       if (i > 0) line += gap;
       line += columns_[i].align == alignment::right ? padding + cell : cell + padding;
     }
@@ -80,11 +97,11 @@ std::string table::str() const {
 std::string property_lines(const std::vector<std::pair<std::string, std::string>>& properties) {
   size_t width = 0;
   for (const auto& [name, value] : properties)
-    width = std::max(width, characters(name));
+    width = std::max(width, width_of(name));
   std::string text;
   for (const auto& [name, value] : properties) {
-    text += name + std::string(width - characters(name), ' ') + std::string(gap) +
-            cell_text(value) + '\n';
+    text += name + std::string(width - width_of(name), ' ') + std::string(gap) + cell_text(value) +
+            '\n';
   }
   return text;
 }

@@ -1,13 +1,11 @@
 #include "proto/fields/field.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <limits>
 #include <optional>
 
-#include "proto/vocabulary/ids.hpp"
+#include "proto/fields/meant.hpp"
 #include "proto/vocabulary/text.hpp"
-#include "proto/vocabulary/time.hpp"
 
 namespace statushive {
 namespace {
@@ -49,22 +47,13 @@ bool is_in_range(const field& about, int64_t value) {
   return value >= about.low && value <= about.high;
 }
 
-/// Of a value that is no list and not null.
-bool is_acceptable(const field& about, const json_value& value) {
-  const auto* text = value.text();
-  switch (about.type) {
-    case field_type::text: return text != nullptr && is_in_range(about, characters(*text));
-    case field_type::integer: return value.integer() && is_in_range(about, *value.integer());
-    case field_type::boolean: return value.boolean().has_value();
-    case field_type::choice:
-      return text != nullptr &&
-             std::find(about.choices.begin(), about.choices.end(), *text) != about.choices.end();
-    case field_type::id: return text != nullptr && parse_uuid(*text).has_value();
-    case field_type::time: return text != nullptr && parse_rfc3339(*text).has_value();
-    case field_type::object: return value.members() != nullptr && about.members == nullptr;
-    case field_type::list: return false;
-  }
-  return false;
+/// Of a value that is no list and not null: as it was meant, nothing if it is not acceptable.
+std::optional<json_value> accepted(const field& about, const json_value& given) {
+  auto value = meant_value(about, given);
+  if (!value) return {};
+  if (about.type == field_type::text && !is_in_range(about, characters(*value->text()))) return {};
+  if (about.type == field_type::integer && !is_in_range(about, *value->integer())) return {};
+  return value;
 }
 
 /// What an element of the list must be.
@@ -72,6 +61,7 @@ field element_of(const field& list) {
   const bool is_bounded = list.element_high > 0;
   return {.name = list.name,
           .type = list.element,
+          .form = list.form,
           .use = list.use,
           .is_secret = list.is_secret,
           .low = is_bounded ? list.element_low : std::numeric_limits<int64_t>::min(),
@@ -89,7 +79,7 @@ std::string given_value(const field& about, const json_value& value) {
   if (about.is_secret && !value.is_null()) return "is not acceptable";
   const auto* text = value.text();
   if (about.type == field_type::text && text != nullptr) {
-    return "has " + std::to_string(characters(*text)) + " characters";
+    return "has " + std::to_string(characters(meant_text(about, *text))) + " characters";
   }
   return "is " + value.summary();
 }
@@ -100,38 +90,38 @@ error unacceptable(const input_kind& input, const field& about, std::string_view
                  std::string(path) + ' ' + given + ", allowed is " + accepted_values(about));
 }
 
-result<void> check_object(const input_kind& input, std::span<const field> fields,
-                          const json_value::object& given, body_purpose purpose,
-                          const std::string& place);
+result<json_value> check_object(const input_kind& input, std::span<const field> fields,
+                                const json_value::object& given, body_purpose purpose,
+                                const std::string& place);
 
-result<void> check_elements(const input_kind& input, const field& list, std::string_view path,
-                            const json_value::array& elements) {
+result<json_value> check_elements(const input_kind& input, const field& list, std::string_view path,
+                                  const json_value::array& given) {
   const auto about = element_of(list);
   const auto members = about.members == nullptr ? std::vector<field>() : about.members();
-  for (size_t i = 0; i < elements.size(); ++i) {
+  json_value::array elements;
+  for (size_t i = 0; i < given.size(); ++i) {
     const auto at = std::string(path) + '[' + std::to_string(i) + ']';
-    const auto& value = elements[i];
-    if (!members.empty() && value.members() != nullptr) {
+    if (!members.empty() && given[i].members() != nullptr) {
       auto checked =
-          check_object(input, members, *value.members(), body_purpose::creation, at + '.');
+          check_object(input, members, *given[i].members(), body_purpose::creation, at + '.');
       if (!checked) return checked;
+      elements.push_back(*std::move(checked));
       continue;
     }
-    if (!is_acceptable(about, value)) {
-      return unacceptable(input, about, at, given_value(about, value));
-    }
-    const auto is_same = [&](const json_value& other) { return *other.text() == *value.text(); };
-    if (is_set(list) &&
-        std::any_of(elements.begin(), elements.begin() + static_cast<ptrdiff_t>(i), is_same)) {
+    auto value = accepted(about, given[i]);
+    if (!value) return unacceptable(input, about, at, given_value(about, given[i]));
+    const auto is_same = [&](const json_value& other) { return *other.text() == *value->text(); };
+    if (is_set(list) && std::ranges::any_of(elements, is_same)) {
       return refusal(input.invalid, at,
-                     at + ' ' + given_value(about, value) + " again, allowed is each once");
+                     at + ' ' + given_value(about, given[i]) + " again, allowed is each once");
     }
+    elements.push_back(*std::move(value));
   }
-  return {};
+  return json_value(std::move(elements));
 }
 
-result<void> check_list(const input_kind& input, const field& about, std::string_view path,
-                        const json_value& value) {
+result<json_value> check_list(const input_kind& input, const field& about, std::string_view path,
+                              const json_value& value) {
   const auto* elements = value.elements();
   if (elements == nullptr) return unacceptable(input, about, path, given_value(about, value));
   const auto count = static_cast<int64_t>(elements->size());
@@ -141,12 +131,14 @@ result<void> check_list(const input_kind& input, const field& about, std::string
   return check_elements(input, about, path, *elements);
 }
 
-result<void> check_value(const input_kind& input, const field& about, std::string_view path,
-                         const json_value& value) {
-  if (value.is_null() && about.is_nullable) return {};
-  if (about.type == field_type::list) return check_list(input, about, path, value);
-  if (is_acceptable(about, value)) return {};
-  return unacceptable(input, about, path, given_value(about, value));
+result<json_value> check_value(const input_kind& input, const field& about, std::string_view path,
+                               const json_value& given) {
+  const bool is_empty =
+      given.text() != nullptr && !about.is_secret && trimmed(*given.text()).empty();
+  if (about.is_nullable && (given.is_null() || is_empty)) return json_value();
+  if (about.type == field_type::list) return check_list(input, about, path, given);
+  if (auto value = accepted(about, given)) return *std::move(value);
+  return unacceptable(input, about, path, given_value(about, given));
 }
 
 const field* find_field(std::span<const field> fields, std::string_view name) {
@@ -191,32 +183,28 @@ result<void> check_use(const field& about, body_purpose purpose, const std::stri
   return refusal("read_only_field", path, path + why);
 }
 
-result<void> check_object(const input_kind& input, std::span<const field> fields,
-                          const json_value::object& given, body_purpose purpose,
-                          const std::string& place) {
+result<json_value> check_object(const input_kind& input, std::span<const field> fields,
+                                const json_value::object& given, body_purpose purpose,
+                                const std::string& place) {
+  json_value::object members;
   for (const auto& [name, value] : given) {
     const auto* about = find_field(fields, name);
     if (about == nullptr) return unknown(input, fields, name, purpose, place);
     const auto path = place + name;
-    if (auto allowed = check_use(*about, purpose, path); !allowed) return allowed;
-    if (auto checked = check_value(input, *about, path, value); !checked) return checked;
+    if (auto allowed = check_use(*about, purpose, path); !allowed) return allowed.failure();
+    const bool is_default = value.is_null() && !about->is_nullable &&
+                            purpose == body_purpose::creation && about->use != field_use::required;
+    if (is_default) continue;
+    auto checked = check_value(input, *about, path, value);
+    if (!checked) return checked;
+    members.emplace_back(name, *std::move(checked));
   }
-  if (purpose == body_purpose::change) return {};
-  return check_missing(input, fields, given, place);
-}
-
-/// A parameter's text as a value of the field's type. Text that is none stays text, which the check
-/// then refuses.
-json_value typed(const field& about, const std::string& text) {
-  if (about.type == field_type::boolean && (text == "true" || text == "false")) {
-    return json_value(text == "true");
+  if (purpose == body_purpose::creation) {
+    if (auto checked = check_missing(input, fields, members, place); !checked) {
+      return checked.failure();
+    }
   }
-  if (about.type == field_type::integer) {
-    int64_t number = 0;
-    const auto [end, status] = std::from_chars(text.data(), text.data() + text.size(), number);
-    if (status == std::errc() && end == text.data() + text.size()) return json_value(number);
-  }
-  return json_value(text);
+  return json_value(std::move(members));
 }
 
 /// Of the elements of lists it is not.
@@ -244,7 +232,7 @@ std::string accepted_values(const field& about) {
         return is_bounded(about) ? "a whole number from " + range(about) : "a whole number";
       case field_type::boolean: return "true or false";
       case field_type::choice: return listing(about.choices);
-      case field_type::id: return "a lower-case UUID";
+      case field_type::id: return "a UUID";
       case field_type::time: return "a time such as 2026-11-23T08:30:00.000Z";
       case field_type::object: return "an object";
       case field_type::list: return accepted_list(about);
@@ -254,8 +242,8 @@ std::string accepted_values(const field& about) {
   return about.is_nullable ? values + ", or null" : values;
 }
 
-result<void> check_body(std::span<const field> fields, const json_value& body,
-                        body_purpose purpose) {
+result<json_value> check_body(std::span<const field> fields, const json_value& body,
+                              body_purpose purpose) {
   const auto* members = body.members();
   if (members == nullptr) {
     return error(errc::invalid_argument, "invalid_json",
@@ -287,10 +275,9 @@ result<json_value> parse_query(std::span<const field> parameters,
                                          [&](const auto& member) { return member.first == name; });
     if (is_repeated) return refusal(query_input.invalid, name, name + " is given twice");
     if (!is_utf8(text)) return refusal(query_input.invalid, name, name + " is not UTF-8");
-    auto value = typed(*about, text);
-    if (auto checked = check_value(query_input, *about, name, value); !checked)
-      return checked.failure();
-    query.emplace_back(name, std::move(value));
+    auto value = check_value(query_input, *about, name, json_value(text));
+    if (!value) return value;
+    query.emplace_back(name, *std::move(value));
   }
   if (auto checked = check_missing(query_input, parameters, query, {}); !checked) {
     return checked.failure();

@@ -27,6 +27,18 @@ struct translation {
 /// before it.
 enum class field_type : uint8_t { text, integer, boolean, choice, id, time, object, list };
 
+/// What a text is, which decides how it is read as people type and paste it. Spaces around it never
+/// count.
+enum class text_form : uint8_t {
+  label,       ///< One line: it names something.
+  lines,       ///< Tabs and line breaks, too.
+  lower_case,  ///< A slug or a colour: capital letters mean the small ones.
+  email,
+  url,     ///< Whatever a browser takes.
+  host,    ///< A host name, perhaps copied with the address around it.
+  origin,  ///< Scheme, host and port, the same.
+};
+
 /// Whether a body or query may, or must, set a field. What is required at creation may be absent in
 /// a change; what only a creation sets is read-only in a change, and the other way round.
 enum class field_use : uint8_t { read_only, optional, required, creation_only, change_only };
@@ -37,6 +49,7 @@ enum class field_use : uint8_t { read_only, optional, required, creation_only, c
 struct field {
   std::string_view name;
   field_type type = field_type::text;
+  text_form form = text_form::label;  ///< Of a text, or of a list's texts.
   field_use use = field_use::read_only;
   bool is_nullable = false;  ///< May be null, in answers and (unless read-only) in bodies.
   bool is_secret = false;    ///< Its value is never repeated in messages.
@@ -63,17 +76,18 @@ struct field {
 /// Whether a body makes a new resource (required fields must be there) or changes one.
 enum class body_purpose : uint8_t { creation, change };
 
-/// Whether `body` is an object of known, writable fields with values in range, and so are the
-/// objects in its lists, of which each is a creation. Errors, all invalid_argument and (but for
-/// `invalid_json`) at the field, such as `name` or `groups[1].name`: `unknown_field`,
-/// `read_only_field`, `missing_field`, `invalid_field`.
-[[nodiscard]] result<void> check_body(std::span<const field> fields, const json_value& body,
-                                      body_purpose purpose);
+/// The body with each value as it was meant (meant_value), if it is an object of known, writable
+/// fields with values in range, and so are the objects in its lists, of which each is a creation.
+/// In a creation, null stands for the default where the field cannot be null. Errors, all
+/// invalid_argument and (but for `invalid_json`) at the field, such as `name` or `groups[1].name`:
+/// `unknown_field`, `read_only_field`, `missing_field`, `invalid_field`.
+[[nodiscard]] result<json_value> check_body(std::span<const field> fields, const json_value& body,
+                                            body_purpose purpose);
 
 /// Whether a body with that purpose may have the field.
 [[nodiscard]] bool is_settable(const field& about, body_purpose purpose);
 
-/// The query of a request target as an object of typed values. Errors, all invalid_argument at the
+/// The same for the query of a request target. Errors, all invalid_argument at the
 /// parameter: `unknown_parameter`, `missing_parameter`, `invalid_parameter` (wrong type, out of
 /// range, or given twice).
 [[nodiscard]] result<json_value> parse_query(

@@ -48,8 +48,9 @@ inline constexpr size_t json_depth_max = 16;
 inline constexpr size_t json_values_max = 10'000;
 inline constexpr size_t json_members_max = 256;
 
-/// Parses one JSON text. Errors: invalid_argument `invalid_json` that says where and what (no JSON,
-/// invalid UTF-8, over a bound), or `duplicate_field` at the name that an object has twice.
+/// Parses one JSON text, perhaps behind a byte order mark. Errors: invalid_argument `invalid_json`
+/// that says where and what (no JSON, invalid UTF-8, over a bound), or `duplicate_field` at the
+/// name that an object has twice.
 [[nodiscard]] result<json_value> parse_json(std::string_view text);
 
 }  // namespace statushive

@@ -4,6 +4,7 @@
 #include <boost/json/basic_parser_impl.hpp>
 
 #include "proto/fields/json_value.hpp"
+#include "proto/vocabulary/text.hpp"
 
 namespace statushive {
 namespace {
@@ -133,11 +134,17 @@ boost::json::parse_options strict_options() {
 }  // namespace
 
 result<json_value> parse_json(std::string_view text) {
+  constexpr std::string_view byte_order_mark = "\ufeff";
+  if (text.starts_with(byte_order_mark)) text.remove_prefix(byte_order_mark.size());
   boost::json::basic_parser<value_builder> parser(strict_options());
   error_code ec;
   const size_t used = parser.write_some(false, text.data(), text.size(), ec);
   if (auto refusal = parser.handler().take_refusal()) return *refusal;
   if (!ec && used < text.size()) ec = make_error_code(boost::json::error::extra_data);
+  if (ec && !is_utf8(text)) {
+    return error(errc::invalid_argument, "invalid_json",
+                 "the body is not UTF-8, in which JSON is written");
+  }
   if (ec) {
     return error(
         errc::invalid_argument, "invalid_json",

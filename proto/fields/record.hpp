@@ -19,12 +19,6 @@ enum class storing : uint8_t {
   unless_default,  ///< Only where it differs from the record's default.
 };
 
-/// What a text with a range of characters may hold.
-enum class text_form : uint8_t {
-  label,  ///< One line: it names something.
-  lines,  ///< Tabs and line breaks, too.
-};
-
 /// Where a member is in a record of one type.
 struct member_place {
   const member_type* type = nullptr;
@@ -48,7 +42,6 @@ inline constexpr member_place at{
 /// What is unusual about a member.
 struct row_options {
   storing how = storing::plainly;
-  text_form form = text_form::label;
   uint32_t since_level = 1;  ///< Builds below this feature_level cannot read it.
 };
 

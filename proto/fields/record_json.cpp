@@ -69,7 +69,7 @@ bool set_value(const member_type& type, void* member, const json_value& value) {
     case field_type::integer:
       return type.set_number(member, static_cast<uint64_t>(value.is_null() ? 0 : *value.integer()));
     case field_type::time:
-      return type.set_number(member, static_cast<uint64_t>(to_ms(*parse_rfc3339(*value.text()))));
+      return type.set_number(member, static_cast<uint64_t>(to_ms(*parse_time(*value.text()))));
     case field_type::object:
       for (const auto& [name, inner] : *value.members()) {
         for (const auto& row : type.rows().rows()) {

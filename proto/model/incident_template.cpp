@@ -12,7 +12,7 @@ constexpr row spec_rows[] = {
      {.name = "name",
       .use = required,
       .low = 1,
-      .high = incident_template_name_characters_max,
+      .high = owned_name_characters_max,
       .meaning = {"What people call the template.", "Le nom donné au modèle."},
       .example = "\"Payment provider down\""}},
     {2,
@@ -40,6 +40,7 @@ constexpr row spec_rows[] = {
     {5,
      at<&spec::message>,
      {.name = "message",
+      .form = text_form::lines,
       .use = optional,
       .is_nullable = true,
       .low = 1,
@@ -47,8 +48,7 @@ constexpr row spec_rows[] = {
       .fallback = "null",
       .meaning = {"The text of such an incident's first update; null for none.",
                   "Le texte de la première mise à jour d'un tel incident ; null pour aucune."},
-      .example = "\"Our payment provider has an outage.\""},
-     {.form = text_form::lines}},
+      .example = "\"Our payment provider has an outage.\""}},
 };
 
 }  // namespace

@@ -8,7 +8,6 @@
 
 namespace statushive {
 
-inline constexpr size_t incident_template_name_characters_max = 200;
 
 /// The words of an incident, written before it happens.
 struct incident_template_spec {

@@ -27,6 +27,7 @@ constexpr row spec_rows[] = {
     {3,
      at<&spec::url>,
      {.name = "url",
+      .form = text_form::url,
       .use = required,
       .low = 1,
       .high = url_characters_max,

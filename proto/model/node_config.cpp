@@ -98,21 +98,21 @@ shown allow_target_of(const node_config& config) {
 }
 
 result<void> assign_default_plan(node_config& config, texts values) {
-  const auto found = enum_named<plan>(values.back());
+  const auto found = enum_named<plan>(folded_name(values.back()));
   if (!found) return not_one_of(values.back(), "free, pro, pro_plus, unlimited");
   config.default_plan = *found;
   return {};
 }
 
 result<void> assign_log_level(node_config& config, texts values) {
-  const auto found = level_names.find(values.back());
+  const auto found = level_names.find(folded_name(values.back()));
   if (!found) return not_one_of(values.back(), "trace, debug, info, warn, error");
   config.log_level = *found;
   return {};
 }
 
 result<void> assign_log_format(node_config& config, texts values) {
-  const auto found = format_names.find(values.back());
+  const auto found = format_names.find(folded_name(values.back()));
   if (!found) return not_one_of(values.back(), "text, json");
   config.log_format = *found;
   return {};

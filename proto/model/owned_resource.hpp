@@ -12,6 +12,9 @@ namespace statushive {
 // What an account owns, and people plainly list, create, show, change and delete. A new kind is a
 // struct with rows(), kind() and validate(); store, routes, documents and commands follow from it.
 
+/// Of all kinds.
+inline constexpr size_t owned_name_characters_max = 200;
+
 /// What people, the API and statushivectl call a kind, and what its verbs do. Points only to
 /// constants.
 struct owned_kind {

@@ -39,7 +39,9 @@ result<void> validate_email(std::string_view email) {
 }
 
 result<void> validate_password(std::string_view password, std::string field) {
-  if (password.size() < password_characters_min || password.size() > password_characters_max) {
+  if (!is_utf8(password)) return invalid_field(std::move(field), "is not UTF-8");
+  const auto length = utf8_characters(password);
+  if (length < password_characters_min || length > password_characters_max) {
     return invalid_field(std::move(field), "must have " + std::to_string(password_characters_min) +
                                                " to " + std::to_string(password_characters_max) +
                                                " characters");

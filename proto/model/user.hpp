@@ -66,6 +66,7 @@ inline constexpr size_t email_characters_max = 254;
 
 inline constexpr size_t password_characters_min = 8;
 inline constexpr size_t password_characters_max = 256;
+inline constexpr size_t password_bytes_max = 4 * password_characters_max;  // In UTF-8.
 /// Errors: invalid_argument at `field`.
 [[nodiscard]] result<void> validate_password(std::string_view password,
                                              std::string field = "password");

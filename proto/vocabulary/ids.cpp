@@ -23,7 +23,7 @@ std::string format_uuid(const uuid_bytes& bytes) {
 }
 
 result<uuid_bytes> parse_uuid(std::string_view text) {
-  const error bad(errc::invalid_argument, "invalid_id", "an id is a lower-case UUID");
+  const error bad(errc::invalid_argument, "invalid_id", "an id is a UUID");
   if (text.size() != 36) return bad;
   uuid_bytes bytes{};
   size_t nibble = 0;
@@ -32,7 +32,9 @@ result<uuid_bytes> parse_uuid(std::string_view text) {
       if (text[i] != '-') return bad;
       continue;
     }
-    const auto digit = hex_digits.find(text[i]);
+    const bool is_capital = text[i] >= 'A' && text[i] <= 'F';
+    const auto digit =
+        hex_digits.find(static_cast<char>(is_capital ? text[i] + ('a' - 'A') : text[i]));
     if (digit == std::string_view::npos) return bad;
     auto& byte = bytes[nibble / 2];
     byte = static_cast<uint8_t>(static_cast<size_t>(byte) << 4 | digit);

@@ -21,7 +21,7 @@ using uuid_bytes = std::array<uint8_t, 16>;
 
 /// Lower-case 8-4-4-4-12 text (RFC 9562).
 [[nodiscard]] std::string format_uuid(const uuid_bytes& bytes);
-/// Accepts only the form that format_uuid writes. Errors: invalid_argument `invalid_id`.
+/// The same, in capitals as well (RFC 9562, 4). Errors: invalid_argument `invalid_id`.
 [[nodiscard]] result<uuid_bytes> parse_uuid(std::string_view text);
 /// UUID version 7 (RFC 9562, 5.7): 48 bits of Unix milliseconds, then random bits.
 [[nodiscard]] uuid_bytes make_uuid_v7(timestamp now, random_source& random);

@@ -70,6 +70,11 @@ struct url_target {
 /// Longest URL that a monitor may have, in characters.
 inline constexpr size_t url_characters_max = 2048;
 
+/// What a browser makes of an address that people type or paste, or that a server sends (WHATWG
+/// URL): without spaces around it and line ends in it, with an international host in its ASCII
+/// form, and percent-encoded where RFC 3986 asks for it. What makes no URL stays as wrong as it is.
+[[nodiscard]] std::string browser_url(std::string_view text);
+
 /// Parses an absolute URL (RFC 3986). Errors: invalid_argument that says what is wrong: scheme,
 /// host, credentials, port, length, bytes.
 [[nodiscard]] result<url_target> parse_url(std::string_view url);

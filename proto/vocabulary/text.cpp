@@ -16,6 +16,13 @@ struct sequence_form {
 constexpr sequence_form forms[] = {
     {0x80, 0x00, 1, 0}, {0xe0, 0xc0, 2, 0x80}, {0xf0, 0xe0, 3, 0x800}, {0xf8, 0xf0, 4, 0x10000}};
 
+/// The white space of Unicode, and what has no width and marks no word.
+constexpr std::string_view unseen[] = {" ",      "\t",     "\n",     "\r",     "\v",     "\f",
+                                       "\u00a0", "\u1680", "\u2000", "\u2001", "\u2002", "\u2003",
+                                       "\u2004", "\u2005", "\u2006", "\u2007", "\u2008", "\u2009",
+                                       "\u200a", "\u200b", "\u200e", "\u200f", "\u2028", "\u2029",
+                                       "\u202a", "\u202f", "\u205f", "\u2060", "\u3000", "\ufeff"};
+
 result<void> validate_characters(const std::string& field, std::string_view text,
                                  size_t characters_max) {
   const auto length = utf8_characters(text);
@@ -51,12 +58,32 @@ size_t utf8_characters(std::string_view text) {
       std::ranges::count_if(text, [](char c) { return (c & 0xc0) != 0x80; }));
 }
 
+std::string_view trimmed(std::string_view text) {
+  for (size_t before = text.size() + 1; text.size() < before;) {
+    before = text.size();
+    for (const auto one : unseen) {
+      while (text.starts_with(one))
+        text.remove_prefix(one.size());
+      while (text.ends_with(one))
+        text.remove_suffix(one.size());
+    }
+  }
+  return text;
+}
+
 std::string ascii_lower(std::string_view text) {
   std::string lower(text);
   std::ranges::transform(lower, lower.begin(), [](char c) {
     return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
   });
   return lower;
+}
+
+std::string folded_name(std::string_view typed) {
+  auto name = ascii_lower(trimmed(typed));
+  std::ranges::replace_if(
+      name, [](char c) { return c == '-' || c == ' '; }, '_');
+  return name;
 }
 
 bool has_control_characters(std::string_view text) {

@@ -18,8 +18,16 @@ namespace statushive {
 /// Characters of UTF-8 text.
 [[nodiscard]] size_t utf8_characters(std::string_view text);
 
+/// Without what people copy or type along with a text and do not see: white space, line ends, a
+/// byte order mark and other characters without width, at both ends.
+[[nodiscard]] std::string_view trimmed(std::string_view text);
+
 /// With A to Z as a to z, and all else as it is.
 [[nodiscard]] std::string ascii_lower(std::string_view text);
+
+/// The name of a choice, an option or a setting that somebody typed, as we write it: in lower case,
+/// with `_` for hyphens and spaces.
+[[nodiscard]] std::string folded_name(std::string_view typed);
 
 /// Whether any byte is an ASCII control character.
 [[nodiscard]] bool has_control_characters(std::string_view text);

@@ -7,6 +7,8 @@
 #include <fstream>
 #endif
 
+#include "proto/vocabulary/text.hpp"
+
 namespace statushive {
 namespace {
 
@@ -20,9 +22,9 @@ class text_reader {
   explicit text_reader(std::string_view text) : rest_(text) {}
 
   /// A number of exactly so many digits.
-  int number(size_t digits) {
+  int64_t number(size_t digits) {
     if (rest_.size() < digits) return fail();
-    int value = 0;
+    int64_t value = 0;
     for (const char c : rest_.substr(0, digits)) {
       if (!is_digit(c)) return fail();
       value = value * 10 + (c - '0');
@@ -33,10 +35,13 @@ class text_reader {
 
   /// The character, which is one of `wanted`.
   char one_of(std::string_view wanted) {
-    if (rest_.empty() || wanted.find(rest_.front()) == std::string_view::npos) {
-      fail();
-      return 0;
-    }
+    const char found = any_of(wanted);
+    if (found == 0) fail();
+    return found;
+  }
+  /// The same, or 0 if something else comes, or nothing.
+  char any_of(std::string_view wanted) {
+    if (rest_.empty() || wanted.find(rest_.front()) == std::string_view::npos) return 0;
     const char found = rest_.front();
     rest_.remove_prefix(1);
     return found;
@@ -49,7 +54,7 @@ class text_reader {
     const auto end = std::find_if_not(rest_.begin(), rest_.end(), is_digit);
     const std::string_view digits(rest_.begin(), end);
     if (digits.empty()) fail();
-    int value = 0;
+    int64_t value = 0;
     for (size_t i = 0; i < 3; ++i)
       value = value * 10 + (i < digits.size() ? digits[i] - '0' : 0);
     rest_.remove_prefix(digits.size());
@@ -60,7 +65,7 @@ class text_reader {
   [[nodiscard]] bool is_done() const { return !has_failed_ && rest_.empty(); }
 
  private:
-  int fail() {
+  int64_t fail() {
     has_failed_ = true;
     rest_ = {};
     return 0;
@@ -69,6 +74,43 @@ class text_reader {
   std::string_view rest_;
   bool has_failed_ = false;
 };
+
+/// How far behind a plus or minus sign the zone is; nothing when it is none. A plus sign that stood
+/// unescaped in a query has become a space.
+std::optional<std::chrono::minutes> zone_offset(text_reader& from, char sign) {
+  const std::chrono::hours hours(from.number(2));
+  from.any_of(":");
+  const std::chrono::minutes minutes(from.is_done() ? 0 : from.number(2));
+  if (hours.count() > 23 || minutes.count() > 59) return {};
+  return sign == '-' ? -(hours + minutes) : hours + minutes;
+}
+
+/// What follows the date, since the start of that day in UTC; nothing when it is no time.
+std::optional<std::chrono::milliseconds> time_of_day(text_reader& from) {
+  from.one_of("Tt ");
+  const std::chrono::hours hours(from.number(2));
+  from.one_of(":");
+  const std::chrono::minutes minutes(from.number(2));
+  const bool has_seconds = from.any_of(":") != 0;
+  const std::chrono::seconds seconds(has_seconds ? from.number(2) : 0);
+  const auto fraction = has_seconds ? from.fraction() : std::chrono::milliseconds();
+  std::chrono::minutes offset(0);
+  if (!from.is_done()) {
+    const char sign = from.one_of("Zz+- ");
+    if (sign == '+' || sign == '-' || sign == ' ') {
+      const auto zone = zone_offset(from, sign);
+      if (!zone) return {};
+      offset = *zone;
+    }
+  }
+  const auto start = hours + minutes - offset;
+  // Leap seconds come before midnight in UTC (RFC 3339, 5.7).
+  const bool is_leap =
+      seconds.count() == 60 &&
+      (start + std::chrono::minutes(1)) % std::chrono::days(1) == std::chrono::minutes(0);
+  if (hours.count() > 23 || minutes.count() > 59 || (seconds.count() > 59 && !is_leap)) return {};
+  return start + seconds + (is_leap ? std::chrono::milliseconds() : fraction);
+}
 
 }  // namespace
 
@@ -85,35 +127,22 @@ std::string rfc3339(timestamp moment) {
   return text;
 }
 
-std::optional<timestamp> parse_rfc3339(std::string_view text) {
+std::optional<timestamp> parse_time(std::string_view text) {
+  text = trimmed(text);
+  if ((text.size() == 10 || text.size() == 13) && std::ranges::all_of(text, is_digit)) {
+    const int64_t count = text_reader(text).number(text.size());
+    return from_ms(text.size() == 10 ? count * 1000 : count);
+  }
   text_reader from(text);
-  const std::chrono::year year(from.number(4));
+  const std::chrono::year year(static_cast<int>(from.number(4)));
   from.one_of("-");
   const std::chrono::month month(static_cast<unsigned>(from.number(2)));
   from.one_of("-");
   const std::chrono::day day(static_cast<unsigned>(from.number(2)));
-  from.one_of("Tt");
-  const std::chrono::hours hours(from.number(2));
-  from.one_of(":");
-  const std::chrono::minutes minutes(from.number(2));
-  from.one_of(":");
-  const std::chrono::seconds seconds(from.number(2));
-  const auto fraction = from.fraction();
-  std::chrono::minutes offset(0);
-  const char sign = from.one_of("Zz+-");
-  if (sign == '+' || sign == '-') {
-    const std::chrono::hours offset_hours(from.number(2));
-    from.one_of(":");
-    const std::chrono::minutes offset_minutes(from.number(2));
-    if (offset_hours.count() > 23 || offset_minutes.count() > 59) return {};
-    offset = offset_hours + offset_minutes;
-    if (sign == '-') offset = -offset;
-  }
   const std::chrono::year_month_day date(year, month, day);
-  if (!from.is_done() || !date.ok()) return {};
-  if (hours.count() > 23 || minutes.count() > 59 || seconds.count() > 59) return {};
-  const timestamp moment = std::chrono::sys_days(date) + hours + minutes + seconds + fraction -
-                           std::chrono::duration_cast<std::chrono::milliseconds>(offset);
+  const auto time = from.is_done() ? std::chrono::milliseconds() : time_of_day(from);
+  if (!time || !from.is_done() || !date.ok()) return {};
+  const timestamp moment = std::chrono::sys_days(date) + *time;
   const auto utc_year =
       std::chrono::year_month_day(std::chrono::floor<std::chrono::days>(moment)).year();
   if (utc_year < std::chrono::year(0) || utc_year > std::chrono::year(9999)) return {};

@@ -1,9 +1,11 @@
 #include <algorithm>
 #include <charconv>
 #include <limits>
+#include <memory>
 #include <vector>
 
 #include <boost/url/parse.hpp>
+#include <idn2.h>
 
 #include "proto/vocabulary/network.hpp"
 #include "proto/vocabulary/text.hpp"
@@ -98,6 +100,35 @@ std::optional<std::string> percent_decoded(std::string_view text) {
   return decoded;
 }
 
+bool is_ascii(std::string_view text) {
+  return std::ranges::all_of(text, [](char c) { return (c & 0x80) == 0; });
+}
+
+/// An international name as the DNS has it: `xn--mnchen-3ya.de`. Others, and what is no name, stay.
+std::string ascii_host(std::string_view host) {
+  const auto name = percent_decoded(host);
+  if (!name || is_ascii(*name)) return std::string(host);
+  char* text = nullptr;
+  const int status = idn2_to_ascii_8z(name->c_str(), &text, IDN2_NFC_INPUT | IDN2_NONTRANSITIONAL);
+  const std::unique_ptr<char, void (*)(void*)> owned(text, idn2_free);
+  // Some characters stand for `/` or `@`: browsers refuse them, too.
+  const auto is_plain = [](char c) {
+    return is_letter(c) || is_digit(c) || c == '.' || c == '-' || c == '_';
+  };
+  const bool is_name = status == IDN2_OK && std::ranges::all_of(std::string_view(text), is_plain);
+  return is_name ? std::string(text) : std::string(host);
+}
+
+/// Letters and digits, and what else may stand behind a host (RFC 3986, 3.3 and 3.4).
+bool may_follow_host(char c) {
+  return is_letter(c) || is_digit(c) ||
+         std::string_view("-._~!$&'()*+,;=:@/?").find(c) != std::string_view::npos;
+}
+
+bool is_escape(std::string_view text) {
+  return text.size() >= 3 && text[0] == '%' && percent_decoded(text.substr(0, 3)).has_value();
+}
+
 /// A name or an IPv4 address in any notation. Errors: at `url`.
 result<void> read_name_or_v4(std::string_view text, url_target& target) {
   auto host = percent_decoded(text);
@@ -167,20 +198,45 @@ bool is_valid_rest(std::string_view rest) {
 
 }  // namespace
 
+std::string browser_url(std::string_view typed) {
+  std::string text(trimmed(typed));
+  std::erase_if(text, [](char c) { return c == '\t' || c == '\n' || c == '\r'; });
+  const auto scheme_end = text.find("://");
+  if (scheme_end == std::string::npos) return text;
+  const auto host = scheme_end + 3;
+  const auto rest = std::min(text.find_first_of("/?#", host), text.size());
+  const auto port = std::min(text.find(':', host), rest);
+  auto url = text.substr(0, host) + ascii_host(std::string_view(text).substr(host, port - host)) +
+             text.substr(port, rest - port);
+  const auto fragment = text.find('#', rest);
+  for (size_t i = rest; i < text.size(); ++i) {
+    if (may_follow_host(text[i]) || i == fragment || is_escape(std::string_view(text).substr(i))) {
+      url += text[i];
+      continue;
+    }
+    constexpr std::string_view digits = "0123456789ABCDEF";
+    const auto byte = static_cast<unsigned char>(text[i]);
+    url += {'%', digits[byte >> 4], digits[byte & 15]};
+  }
+  return url;
+}
+
 result<url_target> parse_url(std::string_view url) {
   if (url.size() > url_characters_max) {
     return bad_url("is " + std::to_string(url.size()) + " characters long, at most " +
                    std::to_string(url_characters_max) + " are allowed");
   }
   const auto not_absolute =
-      bad_url("must be an absolute http or https URL such as https://example.com/");
+      bad_url("must start with http:// or https://, such as https://example.com/");
   const auto colon = url.find(':');
   const auto scheme = url.substr(0, colon);
   const bool has_scheme = colon != std::string_view::npos && colon > 0 && is_letter(scheme[0]) &&
                           std::all_of(scheme.begin(), scheme.end(), [](char c) {
                             return is_letter(c) || is_digit(c) || c == '+' || c == '-' || c == '.';
                           });
-  if (!has_scheme) return not_absolute;
+  // What comes before the port of localhost:3000 is no scheme.
+  const bool is_port = has_scheme && colon + 1 < url.size() && is_digit(url[colon + 1]);
+  if (!has_scheme || is_port) return not_absolute;
   url_target target;
   target.is_tls = ascii_lower(scheme) == "https";
   if (!target.is_tls && ascii_lower(scheme) != "http") {

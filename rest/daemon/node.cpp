@@ -17,6 +17,7 @@
 #include "rest/daemon/cluster_connection.hpp"
 #include "rest/daemon/event_log.hpp"
 #include "rest/daemon/founding.hpp"
+#include "rest/daemon/kept_password.hpp"
 #include "rest/daemon/loss_log.hpp"
 #include "rest/daemon/version.hpp"
 #include "rest/handlers/api.hpp"
@@ -94,6 +95,7 @@ class running_node final : public node {
 
   void tick() override {
     look_at_the_disk();
+    kept_password_.look(control_->view());
     announcement_->go_on();
     if (const auto refused = announcement_->refusal()) failure_.put(*refused);
     cluster_->tick(space_->current() == storage::disk_space::level::ample);
@@ -332,6 +334,7 @@ class running_node final : public node {
   bool is_stopped_ = false;
   storage::disk_space::level reported_level_ = storage::disk_space::level::ample;
   loss_log losses_;
+  kept_password kept_password_{config_.data_dir + '/' + admin_password_file, config_.admin_email};
   request_limits limits_{clock_};
   pages_in_use pages_{pages_in_use::bounds{}, clock_};
 

@@ -9,6 +9,8 @@
 #include <toml++/toml.h>
 
 #include "cluster/certificates/join_token_text.hpp"
+#include "proto/fields/meant.hpp"
+#include "proto/vocabulary/text.hpp"
 
 namespace statushive::rest {
 namespace {
@@ -28,9 +30,12 @@ const config_option* find_option(std::string_view name) {
   return nullptr;
 }
 
-const config_option* find_by_file_key(std::string_view key) {
+/// Of a list also in the plural, as the cluster's setting `allow_targets` has it.
+const config_option* find_by_file_key(std::string_view typed) {
+  const auto key = folded_name(typed);
   for (const auto& option : config_options()) {
     if (file_key(option) == key) return &option;
+    if (option.is_repeatable && file_key(option) + 's' == key) return &option;
   }
   return nullptr;
 }
@@ -56,7 +61,13 @@ flags read_flags(int argc, const char* const* argv, std::vector<error>& mistakes
   app.add_flag("--print-config", read.wants_config);
   for (const auto& option : config_options()) {
     auto& values = given[std::string(option.name)];
-    app.add_option("--" + std::string(option.name), values)->type_size(1)->expected(1)->take_all();
+    auto names = "--" + std::string(option.name);
+    if (file_key(option) != option.name) names += ",--" + file_key(option);
+    app.add_option(names, values)
+        ->type_size(1)
+        ->expected(1)
+        ->take_all()
+        ->allow_extra_args(false);  // Else `[a]` is the list of `a` (Option::_add_result).
   }
   try {
     app.parse(argc, argv);
@@ -77,12 +88,19 @@ flags read_flags(int argc, const char* const* argv, std::vector<error>& mistakes
   return read;
 }
 
-texts split(const std::string& list) {
-  texts parts;
-  std::istringstream in(list);
-  for (std::string part; std::getline(in, part, ',');)
-    parts.push_back(part);
-  return parts;
+/// The values as they were meant: without spaces around them, and lists also in one text with
+/// commas.
+texts meant(const config_option& option, const texts& typed) {
+  texts values;
+  for (const auto& text : typed) {
+    std::istringstream in(text);
+    for (std::string part; std::getline(in, part, option.is_repeatable ? ',' : '\0');) {
+      const auto value = trimmed(part);
+      if (!value.empty() || !option.is_repeatable) values.emplace_back(value);
+    }
+  }
+  if (values.empty() && !option.is_repeatable) values.emplace_back();
+  return values;
 }
 
 source read_environment(const environment_lookup& environment) {
@@ -90,7 +108,7 @@ source read_environment(const environment_lookup& environment) {
   for (const auto& option : config_options()) {
     const auto text = environment(environment_name(option));
     if (!text) continue;
-    values[std::string(option.name)] = option.is_repeatable ? split(*text) : texts{*text};
+    values[std::string(option.name)] = texts{*text};
   }
   return values;
 }
@@ -101,7 +119,7 @@ std::optional<std::string> text_of(const toml::node& node) {
   return {};
 }
 
-toml::table parse_file(const std::string& path, std::vector<error>& mistakes) {
+std::optional<toml::table> parse_file(const std::string& path, std::vector<error>& mistakes) {
   try {
     return toml::parse_file(path);
   } catch (const toml::parse_error& failure) {
@@ -112,10 +130,12 @@ toml::table parse_file(const std::string& path, std::vector<error>& mistakes) {
   }
 }
 
-source read_file(const std::string& path, std::vector<error>& mistakes) {
+/// Nothing if it could not be read.
+std::optional<source> read_file(const std::string& path, std::vector<error>& mistakes) {
   source values;
   const auto table = parse_file(path, mistakes);
-  for (const auto& [key, node] : table) {
+  if (!table) return {};
+  for (const auto& [key, node] : *table) {
     const auto where = path + ": " + std::string(key.str());
     const auto* option = find_by_file_key(key.str());
     if (option == nullptr) {
@@ -148,7 +168,7 @@ void assign(const source& from, const std::function<std::string(const config_opt
   for (const auto& option : config_options()) {
     const auto found = from.find(option.name);
     if (found == from.end()) continue;
-    auto assigned = option.assign(config, found->second);
+    auto assigned = option.assign(config, meant(option, found->second));
     if (assigned) continue;
     mistakes.push_back(mistake(
         where(option), assigned.failure().message() + "; example: " + std::string(option.example)));
@@ -173,11 +193,11 @@ invocation read_invocation(int argc, const char* const* argv,
   if (flags.wants_config) asked.wanted = invocation::purpose::print_config;
 
   const auto file = flags.config_file ? flags.config_file : environment("STATUSHIVE_CONFIG");
-  if (file) {
+  const auto from_file = file ? read_file(*file, mistakes) : source();
+  if (from_file) {
     assign(
-        read_file(*file, mistakes),
-        [&](const auto& option) { return *file + ": " + file_key(option); }, asked.config,
-        mistakes);
+        *from_file, [&](const auto& option) { return *file + ": " + file_key(option); },
+        asked.config, mistakes);
   }
   assign(
       read_environment(environment), [](const auto& option) { return environment_name(option); },
@@ -185,13 +205,17 @@ invocation read_invocation(int argc, const char* const* argv,
   assign(
       flags.values, [](const auto& option) { return "--" + std::string(option.name); },
       asked.config, mistakes);
-  if (const auto email = environment("STATUSHIVE_ADMIN_EMAIL")) asked.config.admin_email = *email;
+  if (const auto email = environment("STATUSHIVE_ADMIN_EMAIL")) {
+    asked.config.admin_email = meant_text({.form = text_form::email}, *email);
+  }
   if (const auto password = environment("STATUSHIVE_ADMIN_PASSWORD"))
     asked.config.admin_password = *password;
 
-  for (auto& found : validate(asked.config)) {
+  // Nobody knows what is missing while the file cannot be read.
+  const auto found_wrong = from_file ? validate(asked.config) : std::vector<error>();
+  for (const auto& found : found_wrong) {
     const bool is_about_option = find_option(found.field()) != nullptr;
-    mistakes.push_back(is_about_option ? error(found).at("--" + found.field()) : std::move(found));
+    mistakes.push_back(is_about_option ? error(found).at("--" + found.field()) : found);
   }
   if (!asked.config.join_token.empty()) {
     const auto token = cluster::join_secret::parse(asked.config.join_token);

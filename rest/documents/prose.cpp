@@ -69,6 +69,7 @@ prose_section requests_and_answers(translator& t) {
               t("Times are RFC 3339 in UTC with milliseconds: `2026-11-23T08:30:00.000Z`. "
                 "Durations "
                 "carry their unit in the name: `interval_seconds`, `timeout_ms`."),
+              t("Requests may also name a day alone, or a time without its zone, which is UTC."),
               t("Ids are UUIDs in lower case, and sort by creation."),
               t("Unknown and read-only fields are refused. The error names the field, the value "
                 "and what is allowed."),

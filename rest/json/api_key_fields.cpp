@@ -30,7 +30,7 @@ void take_scopes(draft& into, const json_value& value) {
 }
 
 void take_expiry(draft& into, const json_value& value) {
-  into.expires_at = value.is_null() ? std::nullopt : parse_rfc3339(*value.text());
+  into.expires_at = value.is_null() ? std::nullopt : parse_time(*value.text());
 }
 
 /// The token last, so that what comes before it are the fields of a key without.
@@ -93,6 +93,7 @@ constexpr resource_field<shown, draft> api_key_table[] = {
 };
 
 constexpr resource_field<nothing, api_key_query> query_table[] = {
+    name_parameter<api_key_query>(api_key_name_characters_max),
     limit_parameter<api_key_query>(api_key_list_limit_max),
     offset_parameter<api_key_query>(list_offset_max),
 };

@@ -292,6 +292,7 @@ constexpr resource_field<nothing, audit_query> query_table[] = {
      }},
     {{.name = "resource_id",
       .type = text,
+      .form = text_form::lower_case,
       .use = optional,
       .low = 1,
       .high = resource_id_characters_max,

@@ -30,6 +30,7 @@ template <class Taken, std::string Taken::*Into>
 constexpr resource_field<nothing, Taken> member_to(field_use use, std::string_view meaning) {
   return {{.name = "to",
            .type = text,
+           .form = text_form::lower_case,
            .use = use,
            .low = node_id_characters,
            .high = node_id_characters,

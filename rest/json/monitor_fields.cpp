@@ -175,6 +175,7 @@ constexpr resource_field<nothing, monitor_query> query_table[] = {
       .example = "\"shop\""},
      nullptr,
      [](monitor_query& into, const json_value& value) { into.tag = *value.text(); }},
+    name_parameter<monitor_query>(name_characters_max),
     limit_parameter<monitor_query>(monitor_list_limit_max),
     offset_parameter<monitor_query>(list_offset_max),
 };

@@ -39,4 +39,20 @@ template <class Query>
           }};
 }
 
+/// Of lists whose elements have names of up to so many characters.
+template <class Query>
+[[nodiscard]] constexpr resource_field<nothing, Query> name_parameter(int64_t characters_max) {
+  return {{.name = "name",
+           .type = field_type::text,
+           .use = field_use::optional,
+           .low = 1,
+           .high = characters_max,
+           .fallback = "all of them",
+           .meaning = {"Shows only what has exactly this name.",
+                       "N'affiche que ce qui porte exactement ce nom."},
+           .example = "\"Shop\""},
+          nullptr,
+          [](Query& into, const json_value& value) { into.name = *value.text(); }};
+}
+
 }  // namespace statushive::rest

@@ -84,6 +84,7 @@ constexpr resource<nothing, grant_query> grant_queries(grant_table);
 constexpr resource_field<nothing, password_credentials> password_table[] = {
     {{.name = "email",
       .type = text,
+      .form = text_form::email,
       .use = required,
       .low = 1,
       .high = email_characters_max,

@@ -82,6 +82,7 @@ constexpr resource_field<settings, input> settings_table[] = {
      }},
     {{.name = "cors_origins",
       .type = list,
+      .form = text_form::origin,
       .use = optional,
       .high = cors_origins_max,
       .element = text,

@@ -24,6 +24,7 @@ constexpr int64_t logo_characters_max = (page_logo_bytes_max + 2) / 3 * 4 + 64;
 constexpr resource_field<page_group, page_group> group_table[] = {
     {{.name = "id",
       .type = text,
+      .form = text_form::lower_case,
       .use = required,
       .low = 1,
       .high = group_id_characters_max,
@@ -55,6 +56,7 @@ constexpr resource_field<page_group, page_group> group_table[] = {
      [](page_group& into, const json_value& value) { into.description = taken_text(value); }},
     {{.name = "parent_id",
       .type = text,
+      .form = text_form::lower_case,
       .use = optional,
       .is_nullable = true,
       .low = 1,
@@ -97,6 +99,7 @@ constexpr resource_field<page_monitor, page_monitor> setting_table[] = {
      [](page_monitor& into, const json_value& value) { into.description = taken_text(value); }},
     {{.name = "group_id",
       .type = text,
+      .form = text_form::lower_case,
       .use = optional,
       .is_nullable = true,
       .low = 1,
@@ -178,6 +181,7 @@ constexpr resource_field<shown, wanted> page_table[] = {
      }},
     {{.name = "slug",
       .type = text,
+      .form = text_form::lower_case,
       .use = optional,
       .low = slug_bytes_min,
       .high = slug_bytes_max,
@@ -287,6 +291,7 @@ constexpr resource_field<shown, wanted> page_table[] = {
      show_logo_url},
     {{.name = "accent_color",
       .type = text,
+      .form = text_form::lower_case,
       .use = optional,
       .is_nullable = true,
       .low = 7,
@@ -325,6 +330,7 @@ constexpr resource_field<shown, wanted> page_table[] = {
      }},
     {{.name = "domains",
       .type = list,
+      .form = text_form::host,
       .use = optional,
       .high = page_domains_max,
       .element = text,
@@ -388,6 +394,7 @@ constexpr resource_field<shown, wanted> page_table[] = {
 };
 
 constexpr resource_field<nothing, status_page_query> query_table[] = {
+    name_parameter<status_page_query>(page_name_characters_max),
     limit_parameter<status_page_query>(status_page_list_limit_max),
     offset_parameter<status_page_query>(list_offset_max),
 };

@@ -19,6 +19,7 @@ constexpr resource_field<profile, input> user_table[] = {
      [](json_writer& to, const profile& from) { to.value(from.user.id); }},
     {{.name = "email",
       .type = text,
+      .form = text_form::email,
       .use = required,
       .low = 3,
       .high = email_characters_max,

@@ -119,7 +119,7 @@ std::optional<archive_unit> parse_archive_unit(std::string_view text) {
   archive_unit unit;
   const auto table =
       std::ranges::find_if(unit_tables, [&](const auto& one) { return name_of(one) == words[0]; });
-  const auto day = parse_rfc3339(std::string(words[1]) + "T00:00:00Z");
+  const auto day = parse_time(std::string(words[1]) + "T00:00:00Z");
   const bool is_dated = words[1].size() == 10 && day && to_ms(*day) >= 0;
   if (table == unit_tables.end() || !is_dated || words[3].size() != 16) return std::nullopt;
   unit.key = {*table, static_cast<uint32_t>(

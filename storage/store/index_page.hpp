@@ -1,6 +1,8 @@
 #pragma once
 
+#include <algorithm>
 #include <optional>
+#include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -35,6 +37,22 @@ template <class Id>
   if (!scanned) return scanned.failure();
   if (failure) return *failure;
   return ids;
+}
+
+/// The prefix of those in an index by name, of which `owner` is the start of the keys, that have
+/// the name; of all without one.
+[[nodiscard]] inline std::string named_prefix(std::string_view owner,
+                                              const std::optional<std::string>& name) {
+  return std::string(owner) + (name ? *name + '\0' : std::string());
+}
+
+/// Leaves what is on the page.
+template <class T>
+void cut(std::vector<T>& all, const page& wanted) {
+  const auto from = std::min<size_t>(wanted.offset, all.size());
+  const auto to = std::min<size_t>(from + wanted.limit, all.size());
+  all.erase(all.begin() + static_cast<ptrdiff_t>(to), all.end());
+  all.erase(all.begin(), all.begin() + static_cast<ptrdiff_t>(from));
 }
 
 /// The resources with these ids, by `find`, in their order. One that is gone is left out: the

@@ -24,6 +24,7 @@ struct page {
 struct monitor_filter {
   std::optional<bool> active;
   std::optional<std::string> tag = {};
+  std::optional<std::string> name = {};
 };
 
 struct monitor_page {

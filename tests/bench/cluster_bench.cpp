@@ -112,7 +112,7 @@ int bench::most_missed(size_t asked, timestamp since) const {
     const auto shown = api.get("/api/monitors/" + id + "/heartbeats?limit=1000").json();
     std::optional<timestamp> later;
     for (const auto& beat : shown.at("heartbeats").as_array()) {
-      const auto slot = parse_rfc3339(std::string(beat.at("slot").as_string()));
+      const auto slot = parse_time(std::string(beat.at("slot").as_string()));
       if (!slot || *slot < since) break;
       if (later) most = std::max(most, static_cast<int>((*later - *slot) / 1s) - 1);
       later = slot;

@@ -1,5 +1,6 @@
 // statushived as an operator meets it: options, exit codes, signals, start-up failures.
 
+#include <filesystem>
 #include <fstream>
 #include <sstream>
 
@@ -101,6 +102,13 @@ BOOST_AUTO_TEST_CASE(the_generated_password_logs_in_and_is_for_the_owner_only) {
   BOOST_REQUIRE(::stat((data_dir + "/admin-password").c_str(), &status) == 0);
   BOOST_TEST((status.st_mode & 0777u) == 0600u);
   BOOST_TEST(process.errors().find(password) == std::string::npos);
+
+  const auto changed = api.post(
+      "/api/me/password", {{"current_password", password}, {"new_password", "correct horse 9"}});
+  BOOST_TEST(changed.status == 200, changed.body);
+  // It would mislead from now on.
+  BOOST_TEST(tests::eventually(
+      10s, [&] { return !std::filesystem::exists(data_dir + "/admin-password"); }));
 }
 
 BOOST_AUTO_TEST_CASE(it_stops_within_5_seconds_under_load_20_times_of_20) {

@@ -124,7 +124,7 @@ BOOST_AUTO_TEST_CASE(a_range_has_the_heartbeats_from_its_start_to_before_its_end
 
 BOOST_AUTO_TEST_CASE(statistics_of_a_window_count_its_hours) {
   const auto stats = get("/stats?window=30d").json().at("stats").as_object();
-  const auto from = parse_rfc3339(stats.at("from").as_string()).value();
+  const auto from = parse_time(stats.at("from").as_string()).value();
   int64_t total = 0;
   int64_t down = 0;
   for (auto slot = begin; slot < today; slot += interval) {

@@ -130,7 +130,7 @@ class released_node {
   void expect_everything() const {
     const auto expected = json::parse(expected_);
     tests::node_process node(data(), {}, {.name = node_name, .inside = {}});
-    const auto made_at = parse_rfc3339(text(expected.at("made_at"))).value();
+    const auto made_at = parse_time(text(expected.at("made_at"))).value();
     node.set_clock_ahead(made_at + 1h - system_clock().now());
     node.start();
     expect_people(node.server(), expected);

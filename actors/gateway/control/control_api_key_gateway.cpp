@@ -100,6 +100,7 @@ result<api_key_list> control_api_key_gateway::page(const caller& who,
   }
   auto keys = api_keys_of(services_.control.view(), who.user);
   if (!keys) return keys.failure();
+  if (query.name) std::erase_if(*keys, [&](const api_key& one) { return one.name != *query.name; });
   api_key_list answer{{}, static_cast<uint32_t>(keys->size())};
   for (size_t i = query.offset; i < keys->size() && answer.keys.size() < query.limit; ++i)
     answer.keys.push_back(std::move((*keys)[i]));

@@ -95,8 +95,8 @@ class control_monitor_gateway::state {
 
   void page(const account_id& account, const monitor_query& query,
             reply<monitor_list> answer) const {
-    auto found = list_monitors(services.control.view(), account, {query.active, query.tag},
-                               {query.limit, query.offset});
+    auto found = list_monitors(services.control.view(), account,
+                               {query.active, query.tag, query.name}, {query.limit, query.offset});
     if (!found) return answer(found.failure());
     add_latest(heartbeats, std::move(found->monitors),
                [total = found->total,

@@ -27,7 +27,7 @@ class control_owned_gateway final : public owned_gateway<Spec> {
       return answer(sound.failure());
     }
     auto found = storage::owned_store<Spec>::list(services_.control.view(), who.account,
-                                                  {query.limit, query.offset});
+                                                  {query.limit, query.offset}, query.name);
     if (!found) return answer(found.failure());
     answer(owned_list<Spec>{std::move(found->resources), found->total});
   }

@@ -77,7 +77,8 @@ class control_status_page_gateway::state {
       : services(shared), heartbeats(readers) {}
 
   result<status_page_list> page(const account_id& account, const status_page_query& query) const {
-    auto found = list_status_pages(services.control.view(), account, {query.limit, query.offset});
+    auto found = list_status_pages(services.control.view(), account, {query.limit, query.offset},
+                                   query.name);
     if (!found) return found.failure();
     return status_page_list{std::move(found->pages), found->total};
   }

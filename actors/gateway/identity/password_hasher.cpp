@@ -70,7 +70,7 @@ result<bool> is_password(std::string_view hash, std::string_view password) {
 }
 
 result<bool> is_typed_password(std::string_view hash, std::string_view typed) {
-  const auto candidate = typed.substr(0, password_characters_max);
+  const auto candidate = typed.substr(0, password_bytes_max);
   auto is_same = is_password(hash, candidate);
   if (!is_same) return is_same.failure();
   return *is_same && candidate.size() == typed.size();

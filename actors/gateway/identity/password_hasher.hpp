@@ -17,7 +17,7 @@ namespace statushive {
 [[nodiscard]] result<bool> is_password(std::string_view hash, std::string_view password);
 
 /// The same for a password that somebody typed: what is compared has at most
-/// password_characters_max bytes, because no password is longer, and its length must not change
+/// password_bytes_max bytes, because no password is longer, and its length must not change
 /// what the comparison costs.
 [[nodiscard]] result<bool> is_typed_password(std::string_view hash, std::string_view typed);
 

@@ -58,21 +58,10 @@ result<void> show_key(context& with, const std::string& id) {
   return print_answer(with, *answer, render_details);
 }
 
-/// `2027-01-31T00:00:00.000Z` or another time of that shape; the server reads it.
-bool looks_like_time(const std::string& text) {
-  constexpr std::string_view shape = "dddd-dd-ddTdd:dd:dd";
-  if (text.size() <= shape.size()) return false;
-  for (size_t i = 0; i < shape.size(); ++i) {
-    const bool is_digit = text[i] >= '0' && text[i] <= '9';
-    if (shape[i] == 'd' ? !is_digit : text[i] != shape[i]) return false;
-  }
-  return true;
-}
-
 std::string is_expiry(const std::string& text) {
-  if (parse_duration(text) || looks_like_time(text)) return {};
+  if (parse_duration(text) || parse_time(text)) return {};
   return "'" + text +
-         "' is neither a length of time such as 30d, up to 1000d, nor a time such as "
+         "' is neither a length of time such as 30d, up to 1000d, nor a time such as 2027-01-31 or "
          "2027-01-31T00:00:00.000Z";
 }
 
@@ -97,7 +86,7 @@ result<void> create_key(context& with, const create_arguments& wanted) {
                     {"scopes", json::array(wanted.scopes.begin(), wanted.scopes.end())}};
   if (wanted.expires) {
     const auto length = parse_duration(*wanted.expires);
-    body["expires_at"] = length ? rfc3339(with.time.now() + *length) : *wanted.expires;
+    body["expires_at"] = rfc3339(length ? with.time.now() + *length : *parse_time(*wanted.expires));
   }
   const auto answer = with.api.create(keys_path, json::serialize(body));
   if (!answer) return answer.failure();

@@ -70,7 +70,7 @@ std::string render_list(const owned_noun& noun, const json::object& answer) {
   std::vector<const field*> columns;
   std::vector<table::column> headers = {{"ID"}};
   for (const auto& row : noun.fields.rows()) {
-    if (row.about.name.empty() || row.options.form == text_form::lines) continue;
+    if (row.about.name.empty() || row.about.form == text_form::lines) continue;
     columns.push_back(&row.about);
     headers.push_back({header_of(row.about)});
   }

@@ -13,7 +13,9 @@
 #include "cluster/ctl/arguments.hpp"
 #include "cluster/ctl/json_answer.hpp"
 #include "cluster/ctl/table.hpp"
+#include "proto/fields/meant.hpp"
 #include "proto/model/plan.hpp"
+#include "proto/vocabulary/text.hpp"
 
 namespace statushive::ctl {
 namespace {
@@ -75,12 +77,6 @@ error wrong_value(const setting& of, const std::string& text) {
           std::string(of.name) + " is " + form_of(of.type) + ", not '" + text + "'"};
 }
 
-std::string_view trimmed(std::string_view text) {
-  const auto first = text.find_first_not_of(' ');
-  if (first == std::string_view::npos) return {};
-  return text.substr(first, text.find_last_not_of(' ') - first + 1);
-}
-
 result<json::value> list_value(const setting& of, const std::string& text) {
   json::array elements;
   if (trimmed(text).empty()) return json::value(elements);
@@ -95,7 +91,8 @@ result<json::value> list_value(const setting& of, const std::string& text) {
 }
 
 /// The text as the API takes it. Errors: invalid_argument `invalid_value`.
-result<json::value> parse_value(const setting& of, const std::string& text) {
+result<json::value> parse_value(const setting& of, const std::string& typed) {
+  const std::string text(trimmed(typed));
   switch (of.type) {
     case setting_type::text: return json::value(text);
     case setting_type::number:
@@ -104,14 +101,16 @@ result<json::value> parse_value(const setting& of, const std::string& text) {
       }
       return json::value(text[0] - '0');
     case setting_type::yes_or_no:
-      if (text != "true" && text != "false") return wrong_value(of, text);
-      return json::value(text == "true");
+      if (const auto is_wanted = meant_value({.type = field_type::boolean}, json_value(text))) {
+        return json::value(*is_wanted->boolean());
+      }
+      return wrong_value(of, text);
     case setting_type::plan:
-      if (!enum_named<plan>(text)) return wrong_value(of, text);
-      return json::value(text);
+      if (!enum_named<plan>(folded_name(text))) return wrong_value(of, text);
+      return json::value(folded_name(text));
     case setting_type::timing:
-      if (!enum_named<timing_profile>(text)) return wrong_value(of, text);
-      return json::value(text);
+      if (!enum_named<timing_profile>(folded_name(text))) return wrong_value(of, text);
+      return json::value(folded_name(text));
     case setting_type::list: return list_value(of, text);
   }
   return wrong_value(of, text);
@@ -157,7 +156,7 @@ result<void> set_setting(context& with, const std::string& name, const std::stri
     const auto shown = now == nullptr ? std::string() : value_text(*now);
     return name + " is " + (shown.empty() ? "empty" : printable(shown)) + '\n';
   });
-  if (printed && name == "require_apikey" && text == "true") {
+  if (printed && name == "require_apikey" && yes_or_no(settings, "require_apikey") == "yes") {
     advise(with.io, "from now on statushivectl needs --anon-key or STATUSHIVE_ANON_KEY, too: " +
                         text_of(settings, "anon_key"));
   }

@@ -13,6 +13,7 @@
 #include "cluster/ctl/percent_encoding.hpp"
 #include "cluster/ctl/question.hpp"
 #include "cluster/ctl/table.hpp"
+#include "proto/fields/meant.hpp"
 
 namespace statushive::ctl {
 namespace {
@@ -100,7 +101,8 @@ struct user_arguments {
 result<void> create_user(context& with, const user_arguments& wanted) {
   const auto& email = wanted.email.value();
   with.doing = "create user " + email;
-  if (auto sound = validate_email(email); !sound) return sound;
+  const auto meant = meant_text({.form = text_form::email}, email);
+  if (auto sound = validate_email(meant); !sound) return sound;
   const auto password = ask_new_password(with, wanted.source(), "password for " + email);
   if (!password) return password.failure();
   auto body = wanted.fields();

@@ -78,6 +78,9 @@ constexpr auto texts = std::to_array<translation>({
      "unit in the name: `interval_seconds`, `timeout_ms`.",
      "Les dates suivent la RFC 3339, en UTC et à la milliseconde : `2026-11-23T08:30:00.000Z`. Les "
      "durées portent leur unité dans leur nom : `interval_seconds`, `timeout_ms`."},
+    {"Requests may also name a day alone, or a time without its zone, which is UTC.",
+     "Les requêtes peuvent aussi indiquer un jour seul, ou une heure sans fuseau, qui est alors en "
+     "UTC."},
     {"Ids are UUIDs in lower case, and sort by creation.",
      "Les identifiants sont des UUID en minuscules, dont l'ordre est celui de la création."},
     {"Unknown and read-only fields are refused. The error names the field, the value and what is "

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "proto/fields/json_value.hpp"
+#include "proto/vocabulary/text.hpp"
 #include "rest/handlers/conventions/error_response.hpp"
 #include "rest/http/syntax.hpp"
 
@@ -32,10 +33,8 @@ bool is_json_type(std::string_view type) {
     const auto parameter = next_part(type);
     const auto equals = std::min(parameter.find('='), parameter.size());
     if (!equals_ignoring_case(trimmed(parameter.substr(0, equals)), "charset")) continue;
-    const auto charset = parameter.substr(std::min(equals + 1, parameter.size()));
-    if (!equals_ignoring_case(charset, "utf-8") && !equals_ignoring_case(charset, "\"utf-8\"")) {
-      return false;
-    }
+    const auto charset = ascii_lower(parameter.substr(std::min(equals + 1, parameter.size())));
+    if (charset != "utf-8" && charset != "\"utf-8\"" && charset != "utf8") return false;
   }
   return true;
 }

@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "proto/vocabulary/text.hpp"
 #include "rest/handlers/conventions/authentication.hpp"
 #include "rest/handlers/conventions/content_type.hpp"
 #include "rest/handlers/conventions/request_terms.hpp"
@@ -120,10 +121,7 @@ result<json_value> checked_body(const route_description& about, const http::requ
   if (auto checked = check_content_type(request); !checked) return checked.failure();
   auto body = parse_json(request.body);
   if (!body) return body;
-  if (auto checked = check_body(wanted->fields, *body, wanted->purpose); !checked) {
-    return checked.failure();
-  }
-  return body;
+  return check_body(wanted->fields, *body, wanted->purpose);
 }
 
 result<api_request> checked_request(const served_route& route, const http::request& request,
@@ -151,6 +149,15 @@ result<api_request> checked_request(const served_route& route, const http::reque
 }
 
 void handle(const served_route& route, const http::request& request, answer to) {
+  for (size_t i = 0; i < request.parameters.size(); ++i) {
+    const auto& [name, value] = request.parameters[i];
+    auto small = ascii_lower(value);
+    const bool is_lower = name == "slug" || name == "member";
+    if (!is_lower || small == value) continue;
+    auto meant = request;  // People type `/status/ACME` as it is printed.
+    meant.parameters[i].second = std::move(small);
+    return handle(route, meant, std::move(to));
+  }
   if (route.is_for_programs && route.declared.about.method == http::method::get) {
     const auto age = route.shared->position.staleness();
     if (!age) to.as_old_as("unknown");

@@ -11,28 +11,26 @@ namespace statushive::rest {
 template <class Query, time_range Query::*Range>
 [[nodiscard]] constexpr resource_field<nothing, Query> from_parameter(std::string_view fallback,
                                                                       std::string_view meaning) {
-  return {{.name = "from",
-           .type = field_type::time,
-           .use = field_use::optional,
-           .fallback = fallback,
-           .meaning = {meaning}},
-          nullptr,
-          [](Query& into, const json_value& value) {
-            (into.*Range).from = parse_rfc3339(*value.text());
-          }};
+  return {
+      {.name = "from",
+       .type = field_type::time,
+       .use = field_use::optional,
+       .fallback = fallback,
+       .meaning = {meaning}},
+      nullptr,
+      [](Query& into, const json_value& value) { (into.*Range).from = parse_time(*value.text()); }};
 }
 
 template <class Query, time_range Query::*Range>
 [[nodiscard]] constexpr resource_field<nothing, Query> to_parameter(std::string_view meaning) {
-  return {{.name = "to",
-           .type = field_type::time,
-           .use = field_use::optional,
-           .fallback = "now",
-           .meaning = {meaning}},
-          nullptr,
-          [](Query& into, const json_value& value) {
-            (into.*Range).to = parse_rfc3339(*value.text());
-          }};
+  return {
+      {.name = "to",
+       .type = field_type::time,
+       .use = field_use::optional,
+       .fallback = "now",
+       .meaning = {meaning}},
+      nullptr,
+      [](Query& into, const json_value& value) { (into.*Range).to = parse_time(*value.text()); }};
 }
 
 // Of queries that ask for heartbeats.

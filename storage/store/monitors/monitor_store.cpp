@@ -110,6 +110,24 @@ result<monitor_page> list_tagged(const table_reader& rows, const account_id& acc
   return listed;
 }
 
+/// Reads all monitors with the name.
+result<monitor_page> list_named(const table_reader& rows, const account_id& account,
+                                const monitor_filter& filter, const page& wanted) {
+  const auto ids = ids_under<monitor_id>(rows, table::monitors_by_name,
+                                         named_prefix(monitor_name_prefix(account), filter.name));
+  if (!ids) return ids.failure();
+  auto found = values_of(rows, *ids, find_monitor);
+  if (!found) return found.failure();
+  std::erase_if(*found, [&](const monitor& one) {
+    const auto& tags = one.spec.tags;
+    return (filter.active && one.spec.active != *filter.active) ||
+           (filter.tag && std::find(tags.begin(), tags.end(), *filter.tag) == tags.end());
+  });
+  const auto total = static_cast<uint32_t>(found->size());
+  cut(*found, wanted);
+  return monitor_page{*std::move(found), total};
+}
+
 }  // namespace
 
 result<std::optional<monitor>> find_monitor(const table_reader& rows, const monitor_id& id) {
@@ -118,6 +136,7 @@ result<std::optional<monitor>> find_monitor(const table_reader& rows, const moni
 
 result<monitor_page> list_monitors(const table_reader& rows, const account_id& account,
                                    const monitor_filter& filter, const page& wanted) {
+  if (filter.name) return list_named(rows, account, filter, wanted);
   if (filter.tag) return list_tagged(rows, account, filter, wanted);
   const auto counts = monitor_counts_of(rows, account);
   if (!counts) return counts.failure();

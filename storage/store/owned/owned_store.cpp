@@ -1,7 +1,5 @@
 #include "storage/store/owned/owned_store.hpp"
 
-#include <algorithm>
-
 #include "storage/store/accounts/account_store.hpp"
 #include "storage/store/index_page.hpp"
 #include "storage/store/refusals.hpp"
@@ -38,12 +36,12 @@ auto owned_store<Spec>::find(const table_reader& rows, const strong_id<Spec>& id
 
 template <owned_spec Spec>
 auto owned_store<Spec>::list(const table_reader& rows, const account_id& account,
-                             const page& wanted) -> result<part> {
-  auto ids = ids_under<strong_id<Spec>>(rows, by_name_, account.raw());
+                             const page& wanted, const std::optional<std::string>& name)
+    -> result<part> {
+  auto ids = ids_under<strong_id<Spec>>(rows, by_name_, named_prefix(account.raw(), name));
   if (!ids) return ids.failure();
   const auto total = static_cast<uint32_t>(ids->size());
-  ids->erase(ids->begin(), ids->begin() + std::min(wanted.offset, total));
-  ids->resize(std::min<size_t>(wanted.limit, ids->size()));
+  cut(*ids, wanted);
   auto found = values_of(rows, *ids, find);
   if (!found) return found.failure();
   return part{*std::move(found), total};

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "proto/model/command.hpp"
@@ -26,7 +27,8 @@ class owned_store {
                                                             const strong_id<Spec>& id);
   /// By name, then id. Reads the index of all of the account's, at most kind().per_account_max.
   [[nodiscard]] static result<part> list(const table_reader& rows, const account_id& account,
-                                         const page& wanted);
+                                         const page& wanted,
+                                         const std::optional<std::string>& name = {});
   /// Answers how many rows there were.
   [[nodiscard]] static result<uint64_t> erase_all_of(table_writer& rows, const account_id& account);
 

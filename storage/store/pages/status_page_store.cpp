@@ -127,12 +127,18 @@ result<std::optional<status_page>> find_status_page_by_domain(const table_reader
 }
 
 result<status_page_list> list_status_pages(const table_reader& rows, const account_id& account,
-                                           const page& wanted) {
-  const auto total = pages_of(rows, account);
+                                           const page& wanted,
+                                           const std::optional<std::string>& name) {
+  auto total = pages_of(rows, account);
   if (!total) return total.failure();
-  const auto ids =
-      ids_on_page<status_page_id>(rows, table::status_pages_by_name, account.raw(), wanted);
+  const auto prefix = named_prefix(account.raw(), name);
+  auto ids = name ? ids_under<status_page_id>(rows, table::status_pages_by_name, prefix)
+                  : ids_on_page<status_page_id>(rows, table::status_pages_by_name, prefix, wanted);
   if (!ids) return ids.failure();
+  if (name) {
+    total = static_cast<uint32_t>(ids->size());
+    cut(*ids, wanted);
+  }
   auto pages = values_of(rows, *ids, find_status_page);
   if (!pages) return pages.failure();
   return status_page_list{*std::move(pages), *total};

@@ -22,10 +22,11 @@ namespace statushive::storage {
 /// `host` in lower case, without a port.
 [[nodiscard]] result<std::optional<status_page>> find_status_page_by_domain(
     const table_reader& rows, std::string_view host);
-/// By name, then id. Reads offset + limit rows of one index, and limit pages.
-[[nodiscard]] result<status_page_list> list_status_pages(const table_reader& rows,
-                                                         const account_id& account,
-                                                         const page& wanted);
+/// By name, then id; only those with the name, if there is one. Reads limit pages, and offset +
+/// limit rows of one index, with a name all that have it.
+[[nodiscard]] result<status_page_list> list_status_pages(
+    const table_reader& rows, const account_id& account, const page& wanted,
+    const std::optional<std::string>& name = {});
 /// Those that show a monitor, in order of id.
 [[nodiscard]] result<std::vector<status_page_id>> status_pages_showing(const table_reader& rows,
                                                                        const monitor_id& monitor);

@@ -52,17 +52,23 @@ BOOST_AUTO_TEST_CASE(an_id_is_parsed_and_shown_in_one_form) {
   BOOST_TEST(monitor_id::from_raw(id->raw()).value() == *id);
 }
 
+BOOST_AUTO_TEST_CASE(an_id_may_be_in_capitals) {
+  for (const auto* typed :
+       {"0193F0A1-B2C3-7D4E-8F50-61728394A5B6", "0193f0A1-b2C3-7d4E-8f50-61728394a5B6"}) {
+    const auto id = monitor_id::parse(typed);
+    BOOST_REQUIRE(id.has_value());
+    BOOST_TEST(id->str() == text);
+  }
+}
+
 BOOST_AUTO_TEST_CASE(other_forms_of_an_id_are_refused) {
   const std::string good = text;
-  auto upper = good;
-  upper[3] = 'F';
   auto shifted = good;
   std::swap(shifted[8], shifted[9]);
   auto odd = good;
-  odd[0] = 'g';
-  for (const auto& bad :
-       {std::string(), good.substr(1), good + '0', '{' + good + '}', upper, shifted, odd,
-        std::string("0193f0a1b2c37d4e8f5061728394a5b6"), std::string(36, '-')}) {
+  odd[0] = 'G';
+  for (const auto& bad : {std::string(), good.substr(1), good + '0', '{' + good + '}', shifted, odd,
+                          std::string("0193f0a1b2c37d4e8f5061728394a5b6"), std::string(36, '-')}) {
     const auto parsed = monitor_id::parse(bad);
     BOOST_TEST(!parsed.has_value(), bad);
     if (!parsed) BOOST_TEST(parsed.failure().reason() == "invalid_id");

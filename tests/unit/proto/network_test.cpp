@@ -199,10 +199,57 @@ BOOST_AUTO_TEST_CASE(a_refusal_says_what_is_wrong) {
   BOOST_TEST(says("http://:80/", "no host"));
   BOOST_TEST(says("http://example.com:0/", "port 0"));
   BOOST_TEST(says("http://256.0.0.1/", "256.0.0.1"));
-  BOOST_TEST(says("example.com", "absolute"));
+  BOOST_TEST(says("example.com", "http://"));
   BOOST_TEST(says("http://a..b/", "empty label"));
   BOOST_TEST(says("http://example.com/" + std::string(2030, 'x'), "2049"));
   BOOST_TEST(message_of("http://example.com/" + std::string(2029, 'x')) == "valid");
+}
+
+BOOST_AUTO_TEST_CASE(an_address_without_a_scheme_is_told_what_is_missing) {
+  for (const auto* url : {"localhost:3000", "127.0.0.1:8080/", "example.com:443", "example.com/a",
+                          "nas", "/health"}) {
+    BOOST_TEST(says(url, "must start with http:// or https://"), url);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_typed_address_becomes_the_one_a_browser_asks_for) {
+  const std::pair<std::string_view, std::string_view> expected[] = {
+      {" https://example.com/ \r\n", "https://example.com/"},
+      {"\u200bhttps://example.com/\u00a0", "https://example.com/"},
+      {"https://example.com/long\n/path", "https://example.com/long/path"},
+      {"http://example.com/caf\u00e9", "http://example.com/caf%C3%A9"},
+      {"http://example.com?filter[color]=red", "http://example.com?filter%5Bcolor%5D=red"},
+      {"http://example.com/?a|b={c,d}^`\"<>", "http://example.com/?a%7Cb=%7Bc,d%7D%5E%60%22%3C%3E"},
+      {"http://example.com/a b#c d#e", "http://example.com/a%20b#c%20d%23e"},
+      {"http://example.com/50%&%41%zz", "http://example.com/50%25&%41%25zz"},
+      {"http://m\u00fcnchen.de/", "http://xn--mnchen-3ya.de/"},
+      {"http://M\u00dcNCHEN.de:8080/stra\u00dfe", "http://xn--mnchen-3ya.de:8080/stra%C3%9Fe"},
+      {"http://m%C3%BCnchen.de", "http://xn--mnchen-3ya.de"},
+      {"http://\u4f8b\u3048.\u30c6\u30b9\u30c8?", "http://xn--r8jz45g.xn--zckzah?"},
+      {"http://fa\u00df.example/", "http://xn--fa-hia.example/"},
+  };
+  for (const auto& [typed, url] : expected) {
+    BOOST_TEST(browser_url(typed) == url);
+    BOOST_TEST(parse_url(url).has_value(), url);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_sound_address_stays_byte_by_byte) {
+  for (const auto* url : {"HTTP://Example.COM:80/a/../b//c;d=e?f=g&h=%2f#i?j", "http://[::1]:8080/",
+                          "https://example.com", "https://a_b.example/it's(1)*!$+,@:~"}) {
+    BOOST_TEST(browser_url(url) == url);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_host_that_only_looks_like_another_is_that_one_or_refused) {
+  // Fullwidth digits and dots are an address, which the policy then sees.
+  BOOST_TEST(target_of(browser_url("http://\uff11\uff12\uff17\u30020\u30020\u30021/")) ==
+             "loopback 127.0.0.1");
+  // A fraction and a fullwidth solidus stand for a slash: the name would end there.
+  for (const auto* url : {"http://example.com\uff0f.evil.test/", "http://a\u2100.test/",
+                          "http://\u00fc@example.com/", "http://exa mple.test/"}) {
+    BOOST_TEST(target_of(browser_url(url)) == "invalid", url);
+  }
 }
 
 BOOST_AUTO_TEST_CASE(public_addresses_and_names_are_accepted) {

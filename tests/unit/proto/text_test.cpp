@@ -32,6 +32,23 @@ BOOST_AUTO_TEST_CASE(only_ascii_letters_become_lower_case) {
   BOOST_TEST(statushive::ascii_lower("").empty());
 }
 
+BOOST_AUTO_TEST_CASE(what_nobody_sees_at_both_ends_is_left_out) {
+  using statushive::trimmed;
+  for (const std::string_view text :
+       {"a b", " a b", "a b ", "\ta b\r\n", "\u00a0a b\u00a0", "\ufeffa b",
+        "\u200ba b\u200b \u2028", "\u202aa b", " \n \u3000a b\u2060\u00a0 "}) {
+    BOOST_TEST(trimmed(text) == "a b", text);
+  }
+  BOOST_TEST(trimmed(" \u200b\n").empty());
+  BOOST_TEST(trimmed("").empty());
+  BOOST_TEST(trimmed("\u00e9 \u0301\u00a9") == "\u00e9 \u0301\u00a9");
+}
+
+BOOST_AUTO_TEST_CASE(a_typed_name_is_folded_to_ours) {
+  BOOST_TEST(statushive::folded_name(" Allow-Targets ") == "allow_targets");
+  BOOST_TEST(statushive::folded_name("PRO plus") == "pro_plus");
+}
+
 BOOST_AUTO_TEST_CASE(control_characters_are_those_below_the_space_and_delete) {
   for (const std::string_view text : {std::string_view("\0", 1), std::string_view("a\n"),
                                       std::string_view("\x1f"

@@ -34,6 +34,20 @@ BOOST_AUTO_TEST_CASE(a_password_has_8_to_256_characters) {
   BOOST_TEST(!validate_password(std::string(257, 'x')).has_value());
 }
 
+BOOST_AUTO_TEST_CASE(a_character_of_a_password_may_have_several_bytes) {
+  const auto times = [](size_t count, std::string_view character) {
+    std::string text;
+    while (count-- > 0)
+      text += character;
+    return text;
+  };
+  BOOST_TEST(validate_password(times(150, "\u0436")).has_value());
+  BOOST_TEST(validate_password(times(256, "\U0001f41d")).has_value());
+  BOOST_TEST(!validate_password(times(257, "\u0436")).has_value());
+  BOOST_TEST(!validate_password(times(7, "\U0001f41d")).has_value());
+  BOOST_TEST(validate_password("Caf\xe9 creme").failure().message() == "password is not UTF-8");
+}
+
 BOOST_AUTO_TEST_CASE(a_role_is_found_by_its_name) {
   for (const auto r : {role::viewer, role::editor, role::admin}) {
     BOOST_TEST((enum_named<role>(name_of(r)) == r));

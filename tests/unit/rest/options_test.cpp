@@ -72,6 +72,44 @@ BOOST_AUTO_TEST_CASE(a_repeatable_option_takes_flags_a_list_and_a_comma_separate
   BOOST_TEST(!read({"--data-dir", "d"}).config.allow_target.has_value());
 }
 
+BOOST_AUTO_TEST_CASE(ranges_may_stand_in_one_text_wherever_they_are_given) {
+  const auto ranges = [](const invocation& asked) {
+    std::string text = rest::mistakes_text(asked.mistakes);
+    for (const auto& range : asked.config.allow_target.value_or(std::vector<cidr>()))
+      text += range.str() + ' ';
+    return text;
+  };
+  constexpr const char* both = "10.0.0.0/8, 192.168.0.0/16";
+  constexpr const char* expected = "10.0.0.0/8 192.168.0.0/16 ";
+  BOOST_TEST(ranges(read({"--data-dir", "d", "--allow-target", both})) == expected);
+  environment["STATUSHIVE_ALLOW_TARGET"] = both;
+  BOOST_TEST(ranges(read({"--data-dir", "d"})) == expected);
+  environment["STATUSHIVE_ALLOW_TARGET"] = "";
+  BOOST_TEST(read({"--data-dir", "d"}).config.allow_target->empty());
+  environment.clear();
+  const auto path = file("allow_targets = \"" + std::string(both) + "\"\n");
+  BOOST_TEST(ranges(read({"--data-dir", "d", "--config", path.c_str()})) == expected);
+}
+
+BOOST_AUTO_TEST_CASE(options_are_taken_as_they_are_typed) {
+  environment = {{"STATUSHIVE_HTTP", " 127.0.0.1:99 "},
+                 {"STATUSHIVE_ADMIN_EMAIL", " ada@example.com\n"}};
+  const auto path = file(
+      "\xef\xbb\xbf"
+      "data-dir = \"/tmp/x \"\r\nLOG_LEVEL = \"WARN\"\r\n");
+  const auto asked = read({"--config", path.c_str(), "--default_plan", "Pro-Plus", "--log-format",
+                           "JSON", "--node-name", "[a]"});
+  BOOST_TEST(rest::mistakes_text(asked.mistakes) == "");
+  BOOST_TEST(asked.config.data_dir == "/tmp/x");
+  BOOST_TEST(asked.config.http.str() == "127.0.0.1:99");
+  BOOST_TEST(asked.config.admin_email == "ada@example.com");
+  BOOST_TEST((asked.config.log_level == log_level::warn));
+  BOOST_TEST((asked.config.log_format == log_format::json));
+  BOOST_TEST((asked.config.default_plan == plan::pro_plus));
+  BOOST_TEST(asked.config.node_name == "[a]");
+  BOOST_TEST(read({"--data-dir", "[x]"}).config.data_dir == "[x]");
+}
+
 BOOST_AUTO_TEST_CASE(all_mistakes_are_named_at_once) {
   environment["STATUSHIVE_LOG_LEVEL"] = "loud";
   const auto path = file("htttp = \"x\"\nlog_format = 3\n");
@@ -93,6 +131,9 @@ BOOST_AUTO_TEST_CASE(a_file_that_is_missing_or_no_toml_is_a_mistake) {
   BOOST_TEST(mentions(read({"--data-dir", "d", "--config", "/nowhere/x.toml"}), "/nowhere/x.toml"));
   const auto path = file("data_dir = \n");
   BOOST_TEST(mentions(read({"--data-dir", "d", "--config", path.c_str()}), "line 1"));
+  const auto alone = read({"--config", path.c_str()});
+  BOOST_TEST(mentions(alone, "line 1"));
+  BOOST_TEST(!mentions(alone, "is required"));
 }
 
 BOOST_AUTO_TEST_CASE(the_printed_configuration_reads_back_as_the_same) {

@@ -166,8 +166,8 @@ BOOST_AUTO_TEST_CASE(a_range_that_ends_before_it_begins_is_refused) {
 }
 
 BOOST_AUTO_TEST_CASE(the_first_and_the_last_moment_that_can_be_written_are_no_harm) {
-  const auto first = parse_rfc3339("0000-01-01T00:00:00Z").value();
-  const auto last = parse_rfc3339("9999-12-31T23:59:59.999Z").value();
+  const auto first = parse_time("0000-01-01T00:00:00Z").value();
+  const auto last = parse_time("9999-12-31T23:59:59.999Z").value();
   const series_query whole{{first, last}, days(1)};
   BOOST_TEST(points_of(range_of_series(whole, now - days(365), now).value()) == 365);
   BOOST_TEST(points_of(range_of_series({{last, {}}, {}}, always, now).value()) == 0);

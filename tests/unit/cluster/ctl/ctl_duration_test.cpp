@@ -40,6 +40,38 @@ BOOST_AUTO_TEST_CASE(a_number_alone_is_seconds) {
   BOOST_TEST(parse_duration("90s")->count() == 90'000);
 }
 
+BOOST_AUTO_TEST_CASE(a_duration_is_read_as_people_write_it) {
+  const std::pair<const char*, milliseconds> meant[] = {{"5min", 5min},
+                                                        {"5 min", 5min},
+                                                        {"90 s", 90s},
+                                                        {"30s ", 30s},
+                                                        {"\t30s\n", 30s},
+                                                        {"1.5m", 90s},
+                                                        {"0.25 hours", 15min},
+                                                        {"1 h 30 min", 90min},
+                                                        {"4m 10s", 250s},
+                                                        {"1 Hour", 1h},
+                                                        {"10 SECONDS", 10s},
+                                                        {"2w", 24h * 14},
+                                                        {"1 week 2 days", 24h * 9},
+                                                        {"500 milliseconds", 500ms},
+                                                        {"2.5", 2500ms}};
+  for (const auto& [text, length] : meant) {
+    const auto parsed = parse_duration(text);
+    BOOST_REQUIRE_MESSAGE(parsed.has_value(), text);
+    BOOST_TEST(parsed->count() == length.count(), text);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_capital_m_is_refused_for_what_it_may_be) {
+  for (const auto* text : {"5M", "5 M", "1d5M"}) {
+    const auto parsed = parse_duration(text);
+    BOOST_REQUIRE_MESSAGE(!parsed.has_value(), text);
+    BOOST_TEST(parsed.failure().message() ==
+               '\'' + std::string(text) + "' may be minutes or months: m stands for minutes");
+  }
+}
+
 BOOST_AUTO_TEST_CASE(other_texts_are_no_durations) {
   for (const auto* text : {"",
                            "s",
@@ -47,15 +79,16 @@ BOOST_AUTO_TEST_CASE(other_texts_are_no_durations) {
                            "1x",
                            "-1s",
                            "+1s",
-                           "1.5s",
-                           " 1s",
-                           "1s ",
-                           "1 s",
+                           "1.s",
+                           ".",
+                           "1.5.2s",
+                           "1,5s",
                            "1m30",
                            "30 60",
                            "1s1m",
                            "1s1s",
-                           "1S",
+                           "1s 1 sec",
+                           "2 mi",
                            "1001d",
                            "86400001",
                            "999999999999999999999s",

@@ -18,6 +18,11 @@ namespace statushive::tests {
 class scripted_http final : public ctl::http_client {
  public:
   result<ctl::http_answer> send(const ctl::http_request& request) override {
+    // What resolve_names asks for; lists that people see have other limits.
+    if (request.url.find("?limit=100&offset=") != std::string::npos) {
+      look_ups.push_back(request.url);
+      return ctl::http_answer{200, known};
+    }
     requests.push_back(request);
     if (on_request) on_request();
     BOOST_REQUIRE(!answers.empty());
@@ -29,6 +34,12 @@ class scripted_http final : public ctl::http_client {
     return answer;
   }
 
+  /// What there is under a name: most tests call everything by short ids.
+  std::string known = R"({"monitors":[{"id":"m1"},{"id":"m2"}],"incidents":[{"id":"i1"}],)"
+                      R"("status_pages":[{"id":"p1"},{"id":"p&1"}],)"
+                      R"("incident_templates":[{"id":"t1"}],"api_keys":[{"id":"k1"}],)"
+                      R"("users":[{"id":"u1"},{"id":"u2"}]})";
+  std::vector<std::string> look_ups;
   std::deque<result<ctl::http_answer>> answers;
   std::vector<ctl::http_request> requests;
   std::function<void()> on_request;  ///< What happens elsewhere meanwhile.

@@ -42,6 +42,24 @@ BOOST_AUTO_TEST_CASE(width_counts_characters_and_not_bytes) {
              "plain  2\n");
 }
 
+BOOST_AUTO_TEST_CASE(width_counts_what_a_terminal_gives_to_a_character) {
+  table names({{"NAME"}, {"N", right}});
+  names.add({"\u76e3\u8996", "1"});     // Two wide ones.
+  names.add({"\U0001f680 Go", "2"});    // A wide one, and three.
+  names.add({"e\u0301te\u0301", "3"});  // Accents of their own.
+  names.add({"\u0645\u062a\u062c\u0631", "4"});
+  names.add({"\uff21", "5"});  // Fullwidth.
+  BOOST_TEST(names.str() ==
+             "NAME   N\n"
+             "\u76e3\u8996   1\n"
+             "\U0001f680 Go  2\n"
+             "e\u0301te\u0301    3\n"
+             "\u0645\u062a\u062c\u0631   4\n"
+             "\uff21     5\n");
+  BOOST_TEST(property_lines({{"\u76e3\u8996", "a"}, {"name", "b"}}) ==
+             "\u76e3\u8996  a\nname  b\n");
+}
+
 BOOST_AUTO_TEST_CASE(nothing_that_is_shown_steers_the_terminal) {
   BOOST_TEST(printable("caf\xc3\xa9 \xe2\x82\xac \xf0\x9f\x90\x9d") ==
              "caf\xc3\xa9 \xe2\x82\xac \xf0\x9f\x90\x9d");

@@ -30,7 +30,7 @@ bool is_of_type(const field& about, field_type type, const json_value& value) {
       return text != nullptr && std::ranges::find(about.choices, *text) != about.choices.end();
     case field_type::id: return text != nullptr && parse_uuid(*text);
     case field_type::time:
-      return text != nullptr && parse_rfc3339(*text) && *text == rfc3339(*parse_rfc3339(*text));
+      return text != nullptr && parse_time(*text) && *text == rfc3339(*parse_time(*text));
     case field_type::object: return value.members() != nullptr;
     case field_type::list:
       return value.elements() != nullptr &&

@@ -2,6 +2,7 @@
 
 #include <boost/test/unit_test.hpp>
 
+#include "proto/fields/meant.hpp"
 #include "rest/json/monitor_fields.hpp"
 
 namespace statushive::rest {
@@ -114,23 +115,20 @@ BOOST_AUTO_TEST_CASE(what_only_a_creation_sets_is_read_only_in_a_change) {
   BOOST_TEST(refusal(R"({"title":"a"})", body_purpose::creation) == "");
 }
 
-BOOST_AUTO_TEST_CASE(an_id_is_a_lower_case_uuid) {
+BOOST_AUTO_TEST_CASE(an_id_is_a_uuid) {
   const auto of = [](std::string_view id) {
     return refusal(R"({"title":"a","owner":)" + std::string(id) + '}', body_purpose::creation);
   };
   BOOST_TEST(of('"' + std::string(id_text) + '"') == "");
-  BOOST_TEST(
-      of(R"("0190A6F0-0000-7000-8000-000000000001")") ==
-      "invalid_field at owner: owner is \"0190A6F0-0000-7000-8000-000000000001\", allowed is "
-      "a lower-case UUID");
+  BOOST_TEST(of("\"7\"") == "invalid_field at owner: owner is \"7\", allowed is a UUID");
   for (const auto* wrong :
-       {"\"\"", "\"1\"", "1", "null", "true", "{}", "\"0190a6f0-0000-7000-8000-00000000000\"",
+       {"\"\"", "\"1\"", "1", "true", "{}", "\"0190a6f0-0000-7000-8000-00000000000\"",
         "\"0190a6f00000700080000000000000001\""}) {
     BOOST_TEST(of(wrong).starts_with("invalid_field at owner"), wrong);
   }
 }
 
-BOOST_AUTO_TEST_CASE(a_time_has_the_form_of_rfc_3339) {
+BOOST_AUTO_TEST_CASE(a_time_is_a_text_that_names_one) {
   const auto of = [](std::string_view time) {
     return refusal(R"({"until":)" + std::string(time) + '}');
   };
@@ -140,8 +138,7 @@ BOOST_AUTO_TEST_CASE(a_time_has_the_form_of_rfc_3339) {
   BOOST_TEST(of("\"tomorrow\"") ==
              "invalid_field at until: until is \"tomorrow\", allowed is a time such as "
              "2026-11-23T08:30:00.000Z, or null");
-  for (const auto* wrong : {"\"2026-11-23\"", "\"2026-11-23T08:30:00\"", "\"2026-02-30T08:30:00Z\"",
-                            "1795423800", "\"\""}) {
+  for (const auto* wrong : {"\"23.11.2026\"", "\"2026-02-30T08:30:00Z\"", "1795423800", "true"}) {
     BOOST_TEST(of(wrong).starts_with("invalid_field at until"), wrong);
   }
 }
@@ -203,17 +200,106 @@ BOOST_AUTO_TEST_CASE(an_object_is_never_taken) {
 }
 
 BOOST_AUTO_TEST_CASE(a_wrong_type_is_refused_with_the_value_and_what_is_allowed) {
-  BOOST_TEST(refusal(R"({"count":"5"})") ==
-             "invalid_field at count: count is \"5\", allowed is a whole number from -2 to 9");
+  BOOST_TEST(refusal(R"({"count":"five"})") ==
+             "invalid_field at count: count is \"five\", allowed is a whole number from -2 to 9");
   BOOST_TEST(refusal(R"({"title":7})") ==
              "invalid_field at title: title is 7, allowed is text of 1 to 5 characters");
-  BOOST_TEST(refusal(R"({"on":1})") == "invalid_field at on: on is 1, allowed is true or false");
-  BOOST_TEST(refusal(R"({"on":"true"})") ==
-             "invalid_field at on: on is \"true\", allowed is true or false");
+  BOOST_TEST(refusal(R"({"on":2})") == "invalid_field at on: on is 2, allowed is true or false");
+  BOOST_TEST(refusal(R"({"on":"maybe"})") ==
+             "invalid_field at on: on is \"maybe\", allowed is true or false");
   BOOST_TEST(refusal(R"({"colour":["red"]})") ==
              "invalid_field at colour: colour is an array of 1, allowed is \"red\", \"green\" or "
              "\"blue\"");
   BOOST_TEST(refusal(R"({"title":{}})").find("is an object, allowed is") != std::string::npos);
+}
+
+/// The values of a body or a query as handlers get them, in the order in which they came.
+std::string taken(const result<json_value>& checked) {
+  if (!checked) return checked.failure().message();
+  std::string text;
+  for (const auto& [name, value] : *checked->members()) {
+    text += (text.empty() ? "" : " ") + name + '=';
+    if (value.elements() == nullptr) text += value.summary();
+    for (size_t i = 0; value.elements() != nullptr && i < value.elements()->size(); ++i)
+      text += value.elements()->at(i).summary() + ';';
+  }
+  return text;
+}
+std::string taken(std::string_view body, body_purpose purpose = body_purpose::change) {
+  return taken(check_body(fields, parse_json(body).value(), purpose));
+}
+
+BOOST_AUTO_TEST_CASE(spaces_around_a_value_do_not_count) {
+  BOOST_TEST(taken(R"({"title":" 12345\r\n","count":" 5 ","on":"true ","colour":" red"})") ==
+             R"(title="12345" count=5 on=true colour="red")");
+  BOOST_TEST(taken(R"({"labels":["\ufeffa ","\u00a0b"]})") == R"(labels="a";"b";)");
+  BOOST_TEST(taken(R"({"title":"   "})") ==
+             "title has 0 characters, allowed is text of 1 to 5 characters");
+}
+
+BOOST_AUTO_TEST_CASE(a_secret_stays_as_it_is) {
+  BOOST_TEST(taken(R"({"key":" hunter2 "})") == R"(key=" hunter2 ")");
+  BOOST_TEST(taken(R"({"key":"hunter2 "})") == R"(key="hunter2 ")");
+}
+
+BOOST_AUTO_TEST_CASE(values_are_taken_as_they_were_meant) {
+  BOOST_TEST(taken(R"({"count":"-2","on":1,"colour":"RED"})") ==
+             R"(count=-2 on=true colour="red")");
+  for (const auto* yes : {"\"Yes\"", "\"on\"", "\"TRUE\"", "\"1\""})
+    BOOST_TEST(taken(R"({"on":)" + std::string(yes) + '}') == "on=true", yes);
+  for (const auto* no : {"\"no\"", "\"Off\"", "0", "\"0\""})
+    BOOST_TEST(taken(R"({"on":)" + std::string(no) + '}') == "on=false", no);
+  BOOST_TEST(taken(R"({"until":"2026-11-23 09:30+01"})") == R"(until="2026-11-23T08:30:00.000Z")");
+  BOOST_TEST(taken(texts("parents", {"0190A6F0-0000-7000-8000-000000000001"})) ==
+             "parents=\"" + std::string(id_text) + "\";");
+  BOOST_TEST(refusal(texts("parents", {id_text, "0190A6F0-0000-7000-8000-000000000001"}))
+                 .ends_with("once"));
+  BOOST_TEST(taken(parse_query(fields, {{"title", "a"}, {"on", "Yes"}, {"until", "2026-11-23"}})) ==
+             R"(title="a" on=true until="2026-11-23T00:00:00.000Z")");
+}
+
+BOOST_AUTO_TEST_CASE(an_empty_text_is_null_where_that_is_allowed) {
+  BOOST_TEST(taken(R"({"note":" ","until":""})") == "note=null until=null");
+}
+
+BOOST_AUTO_TEST_CASE(null_stands_for_the_default_of_a_creation) {
+  BOOST_TEST(taken(R"({"title":"a","count":null,"on":null,"colours":null,"note":null})",
+                   body_purpose::creation) == R"(title="a" note=null)");
+  BOOST_TEST(refusal(R"({"title":null})", body_purpose::creation) ==
+             "invalid_field at title: title is null, allowed is text of 1 to 5 characters");
+  BOOST_TEST(refusal(R"({"count":null})") ==
+             "invalid_field at count: count is null, allowed is a whole number from -2 to 9");
+}
+
+BOOST_AUTO_TEST_CASE(a_text_is_read_by_what_it_is) {
+  const auto meant = [](text_form form, std::string_view typed) {
+    const std::vector<field> one = {{.name = "x", .form = form, .low = 1, .high = 99}};
+    return meant_text(one[0], typed);
+  };
+  using enum text_form;
+  BOOST_TEST(meant(lines, " a\n b \n") == "a\n b");
+  BOOST_TEST(meant(lower_case, " My-Slug ") == "my-slug");
+  BOOST_TEST(meant(lower_case, "#0A7D33") == "#0a7d33");
+  BOOST_TEST(meant(email, " ada@example.com ") == "ada@example.com");
+  BOOST_TEST(meant(email, "Ada Lovelace <ada@example.com>") == "ada@example.com");
+  BOOST_TEST(meant(email, "mailto:ada@example.com") == "ada@example.com");
+  BOOST_TEST(meant(email, "Mailto@example.com") == "Mailto@example.com");
+  BOOST_TEST(meant(url, "<https://example.com/a b>") == "https://example.com/a%20b");
+  BOOST_TEST(meant(url, "https://example.com/?a<b>") == "https://example.com/?a%3Cb%3E");
+  for (const auto* typed :
+       {"Status.Example.ORG", "https://status.example.org/", "status.example.org.",
+        "status.example.org:8443", "http://status.example.org/a?b"}) {
+    BOOST_TEST(meant(host, typed) == "status.example.org", typed);
+  }
+  BOOST_TEST(meant(host, "st\u00e4tus.example.com") == "xn--sttus-gra.example.com");
+  BOOST_TEST(meant(host, "no host") == "no host");
+  for (const auto* typed : {"https://app.example.com/", "HTTPS://App.example.com:443",
+                            "https://app.example.com/login?next=/"}) {
+    BOOST_TEST(meant(origin, typed) == "https://app.example.com", typed);
+  }
+  BOOST_TEST(meant(origin, "http://[::1]:3000/") == "http://[::1]:3000");
+  BOOST_TEST(meant(origin, "*") == "*");
+  BOOST_TEST(meant(origin, "app.example.com") == "app.example.com");
 }
 
 BOOST_AUTO_TEST_CASE(null_is_refused_where_the_field_cannot_be_null) {
@@ -233,7 +319,7 @@ BOOST_AUTO_TEST_CASE(a_value_outside_the_range_is_refused) {
       refusal(R"({"title":""})") ==
       "invalid_field at title: title has 0 characters, allowed is text of 1 to 5 characters");
   BOOST_TEST(refusal(R"({"title":"123456"})") != "");
-  BOOST_TEST(refusal(R"({"colour":"RED"})") != "");
+  BOOST_TEST(refusal(R"({"colour":"pink"})") != "");
 }
 
 BOOST_AUTO_TEST_CASE(the_value_of_a_secret_is_never_repeated) {
@@ -268,7 +354,7 @@ BOOST_AUTO_TEST_CASE(a_query_may_hold_ids_and_times) {
   BOOST_REQUIRE(query.has_value());
   BOOST_TEST(*query->members()->at(1).second.text() == id_text);
   BOOST_TEST(query_refusal({{"title", "a"}, {"owner", "me"}}) ==
-             "invalid_parameter at owner: owner is \"me\", allowed is a lower-case UUID");
+             "invalid_parameter at owner: owner is \"me\", allowed is a UUID");
   BOOST_TEST(query_refusal({{"title", "a"}, {"owner", ""}}).starts_with("invalid_parameter"));
   BOOST_TEST(query_refusal({{"title", "a"}, {"until", "now"}}).starts_with("invalid_parameter"));
 }
@@ -277,12 +363,12 @@ BOOST_AUTO_TEST_CASE(a_bad_query_is_refused_by_name) {
   BOOST_TEST(query_refusal({{"title", "a"}, {"x", "1"}}).starts_with("unknown_parameter at x"));
   BOOST_TEST(query_refusal({{"title", "a"}, {"count", "5x"}}) ==
              "invalid_parameter at count: count is \"5x\", allowed is a whole number from -2 to 9");
-  for (const auto* text : {"", "+5", " 5", "5.0", "0x5", "10", "99999999999999999999", "5,5"}) {
+  for (const auto* text : {"", "+5", "5 5", "5.0", "0x5", "10", "99999999999999999999", "5,5"}) {
     BOOST_TEST(
         query_refusal({{"title", "a"}, {"count", text}}).starts_with("invalid_parameter at count"),
         text);
   }
-  for (const auto* text : {"", "1", "TRUE", "yes"}) {
+  for (const auto* text : {"", "2", "truth", "yess"}) {
     BOOST_TEST(query_refusal({{"title", "a"}, {"on", text}}).starts_with("invalid_parameter at on"),
                text);
   }

@@ -193,8 +193,8 @@ BOOST_AUTO_TEST_CASE(days_with_an_incident_are_not_called_quiet) {
   auto page = page_one_down();
   page.open_incidents.clear();
   page.past_incidents.resize(1);
-  page.past_incidents[0].incident.started_at = parse_rfc3339("2026-12-10T12:00:00Z").value();
-  page.past_incidents[0].incident.resolved_at = parse_rfc3339("2026-12-12T12:00:00Z").value();
+  page.past_incidents[0].incident.started_at = parse_time("2026-12-10T12:00:00Z").value();
+  page.past_incidents[0].incident.resolved_at = parse_time("2026-12-12T12:00:00Z").value();
   const auto past = between(render(page).html.plain, "id=\"past\"", "</section>");
   BOOST_TEST(has(past, "<b>13\u00a0Dec – 18\u00a0Dec</b> No incidents"));
   BOOST_TEST(has(past, "<b>4\u00a0Dec – 9\u00a0Dec</b> No incidents"));

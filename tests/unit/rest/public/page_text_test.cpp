@@ -17,7 +17,7 @@ using namespace rest;
 using namespace std::chrono_literals;
 
 timestamp at(std::string_view text) {
-  return parse_rfc3339(text).value();
+  return parse_time(text).value();
 }
 
 page_text text_in(page_language language, std::string zone = "UTC") {
