@@ -5,8 +5,10 @@ statushive_library(
           check_loop.cpp
           check_queue.cpp
           dns_client.cpp
+          dns_servers.cpp
           event_loop.cpp
           failure_classification.cpp
+          farewells.cpp
           http_check.cpp
           redirect.cpp
           resolver.cpp

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "proto/model/accepted_statuses.hpp"
 #include "proto/model/monitor.hpp"
 #include "proto/vocabulary/figures.hpp"
 #include "proto/vocabulary/network.hpp"
@@ -20,7 +21,7 @@ struct check_request {
   uint64_t ticket = 0;  ///< Comes back with the outcome.
   std::string url;
   http_method method = http_method::get;
-  uint16_t expected_status = 200;
+  std::string accepted_statuses{default_accepted_statuses};
   std::chrono::milliseconds timeout{10000};  ///< For everything, from submission to the last byte.
 };
 
@@ -41,8 +42,9 @@ struct check_outcome {
 /// that each hop is guarded too. Each check is a new connection. A check always ends by its
 /// time-out, and says why it failed. Thread-safe.
 ///
-/// - Up is a response with the expected status whose body was read to its end or to the bound. A
-///   redirect is followed unless its status is the expected one.
+/// - Up is a response with an accepted status whose body was read as far as it is of use. A
+/// redirect
+///   is followed unless its status is accepted.
 /// - A refused address is `blocked_address` on any hop; any other redirect that is not followed
 ///   (scheme, credentials, no URL) is `redirect_blocked`.
 /// - What is wrong with this server is no_data: no descriptors or memory, or a queue in which the

@@ -8,16 +8,11 @@
 #include <netinet/in.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
-#include <sys/uio.h>
-#include <unistd.h>
 
 namespace statushive::checks {
 namespace {
 
-constexpr int tries = 3;
-constexpr size_t servers_max = 4;
 constexpr std::chrono::seconds hosts_file_ttl{5};
-constexpr int receive_buffer_bytes = 1 << 20;
 
 struct addrinfo_deleter {
   void operator()(ares_addrinfo* found) const { ares_freeaddrinfo(found); }
@@ -47,6 +42,11 @@ bool is_worth_another_server(lookup_error error) {
          error == lookup_error::failed;
 }
 
+bool may_be_the_sockets_fault(lookup_error error) {
+  return error == lookup_error::no_network || error == lookup_error::failed ||
+         error == lookup_error::timeout;
+}
+
 bool is_localhost(std::string_view host) {
   return host == "localhost" || host.ends_with(".localhost");
 }
@@ -61,99 +61,9 @@ std::string stamp_of(const std::string& path) {
 
 }  // namespace
 
-/// One c-ares channel and its sockets.
-struct dns_client::channel final : event_loop::listener {
-  explicit channel(event_loop& events) : loop(events) {}
-  ~channel() {
-    if (handle != nullptr) ares_destroy(handle);
-  }
-
-  void on_ready(int fd, bool is_readable, bool is_writable, bool is_failed) override {
-    ares_process_fd(handle, is_readable || is_failed ? fd : ARES_SOCKET_BAD,
-                    is_writable ? fd : ARES_SOCKET_BAD);
-  }
-
-  [[nodiscard]] bool open(const options& settings) {
-    ares_options wanted{};
-    char lookups[] = "b";
-    std::string path = settings.resolv_conf;
-    wanted.lookups = lookups;
-    wanted.flags =
-        ARES_FLAG_NOSEARCH | ARES_FLAG_STAYOPEN | ARES_FLAG_NOCHECKRESP | ARES_FLAG_NOALIASES;
-    wanted.timeout = static_cast<int>(settings.first_timeout.count());
-    wanted.tries = tries;
-    wanted.udp_port = wanted.tcp_port = settings.port;
-    wanted.resolvconf_path = path.data();
-    wanted.sock_state_cb = &channel::on_socket_state;
-    wanted.sock_state_cb_data = this;
-    // No domains: c-ares 1.18 searches them in spite of ARES_FLAG_NOSEARCH.
-    constexpr int given = ARES_OPT_FLAGS | ARES_OPT_TIMEOUTMS | ARES_OPT_TRIES | ARES_OPT_LOOKUPS |
-                          ARES_OPT_SOCK_STATE_CB | ARES_OPT_DOMAINS | ARES_OPT_UDP_PORT |
-                          ARES_OPT_TCP_PORT | ARES_OPT_RESOLVCONF | ARES_OPT_NOROTATE;
-    if (ares_init_options(&handle, &wanted, given) != ARES_SUCCESS) return false;
-    static const ares_socket_functions functions = {&channel::open_socket, &channel::close_socket,
-                                                    &channel::connect_socket, &channel::receive,
-                                                    &channel::send};
-    ares_set_socket_functions(handle, &functions, this);
-    return settings.servers.empty() ||
-           ares_set_servers_ports_csv(handle, settings.servers.c_str()) == ARES_SUCCESS;
-  }
-
-  static void on_socket_state(void* self, ares_socket_t fd, int readable, int writable) {
-    auto& owner = *static_cast<channel*>(self);
-    if (readable == 0 && writable == 0) {
-      owner.loop.unwatch(fd);
-    } else {
-      owner.loop.watch(fd, readable != 0, writable != 0, owner);
-    }
-  }
-
-  // The socket functions exist for their errno: c-ares reports our own lack of descriptors or
-  // network in the same words as a server that is not there.
-  static ares_socket_t open_socket(int domain, int type, int protocol, void* self) {
-    auto& owner = *static_cast<channel*>(self);
-    const int fd = socket(domain, type | SOCK_NONBLOCK | SOCK_CLOEXEC, protocol);
-    if (fd < 0) {
-      owner.last_errno = errno;
-      return fd;
-    }
-    setsockopt(fd, SOL_SOCKET, SO_RCVBUF, &receive_buffer_bytes, sizeof receive_buffer_bytes);
-    return fd;
-  }
-  static int close_socket(ares_socket_t fd, void* /*self*/) { return close(fd); }
-  static int connect_socket(ares_socket_t fd, const sockaddr* address, ares_socklen_t length,
-                            void* self) {
-    const int status = connect(fd, address, length);
-    if (status != 0 && errno != EINPROGRESS) static_cast<channel*>(self)->last_errno = errno;
-    return status;
-  }
-  static ares_ssize_t receive(ares_socket_t fd, void* bytes, size_t count, int flags,
-                              sockaddr* from, ares_socklen_t* length, void* self) {
-    const auto received = recvfrom(fd, bytes, count, flags, from, length);
-    if (received >= 0) static_cast<channel*>(self)->last_errno = 0;
-    if (received < 0 && errno != EAGAIN) static_cast<channel*>(self)->last_errno = errno;
-    return received;
-  }
-  static ares_ssize_t send(ares_socket_t fd, const iovec* parts, int count, void* self) {
-    const auto sent = writev(fd, parts, count);
-    if (sent < 0 && errno != EAGAIN) static_cast<channel*>(self)->last_errno = errno;
-    return sent;
-  }
-
-  event_loop& loop;
-  ares_channel handle = nullptr;
-  int last_errno = 0;
-};
-
-/// The channels of one configuration; channel i asks server i first.
-struct dns_client::server_group {
-  std::vector<std::unique_ptr<channel>> channels;
-  size_t questions = 0;
-};
-
 struct dns_client::question {
   dns_client* client = nullptr;
-  std::shared_ptr<server_group> group;
+  std::shared_ptr<dns_servers> group;
   size_t server = 0;
   std::string host;
   ip_address::family kind{};
@@ -170,9 +80,7 @@ dns_client::dns_client(event_loop& loop, options settings)
   wanted.lookups = lookups;
   if (ares_init_options(&hosts_file_, &wanted, ARES_OPT_LOOKUPS) != ARES_SUCCESS)
     hosts_file_ = nullptr;
-  configuration_stamp_ = stamp_of(settings_.resolv_conf);
-  next_reload_check_ = std::chrono::steady_clock::now() + settings_.reload_check_interval;
-  group_ = open_group();
+  renew(stamp_of(settings_.resolv_conf));
 }
 
 dns_client::~dns_client() {
@@ -183,44 +91,37 @@ dns_client::~dns_client() {
   if (hosts_file_ != nullptr) ares_destroy(hosts_file_);
 }
 
-std::shared_ptr<dns_client::server_group> dns_client::open_group() {
-  auto group = std::make_shared<server_group>();
-  group->channels.push_back(std::make_unique<channel>(loop_));
-  if (!group->channels[0]->open(settings_)) return nullptr;
-  ares_addr_port_node* servers = nullptr;
-  if (ares_get_servers_ports(group->channels[0]->handle, &servers) != ARES_SUCCESS) return nullptr;
-  std::vector<ares_addr_port_node> list;
-  for (auto* node = servers; node != nullptr && list.size() < servers_max; node = node->next) {
-    list.push_back(*node);
-  }
-  if (servers != nullptr) ares_free_data(servers);
-  for (size_t first = 0; first < list.size(); ++first) {
-    if (first > 0) {
-      group->channels.push_back(std::make_unique<channel>(loop_));
-      if (!group->channels.back()->open(settings_)) return nullptr;
-    }
-    auto rotated = list;
-    std::rotate(rotated.begin(), rotated.begin() + static_cast<ptrdiff_t>(first), rotated.end());
-    for (size_t i = 0; i < rotated.size(); ++i) {
-      rotated[i].next = i + 1 < rotated.size() ? &rotated[i + 1] : nullptr;
-    }
-    ares_set_servers_ports(group->channels.back()->handle, rotated.data());
-  }
-  return group;
-}
-
-void dns_client::reload_if_changed() {
+void dns_client::renew_if_due() {
   const auto now = std::chrono::steady_clock::now();
-  if (!settings_.servers.empty() || now < next_reload_check_) return;
+  if (now < next_reload_check_) return;
   next_reload_check_ = now + settings_.reload_check_interval;
   std::erase_if(retired_, [](const auto& group) { return group->questions == 0; });
   auto stamp = stamp_of(settings_.resolv_conf);
-  if (group_ && stamp == configuration_stamp_) return;
-  auto reloaded = open_group();
-  if (!reloaded) return;
+  const bool is_due = !group_ || is_doubted_ || now >= renewal_due_;
+  if (is_due || stamp != configuration_stamp_) renew(std::move(stamp));
+}
+
+void dns_client::renew(std::string stamp) {
+  auto fresh = dns_servers::open(loop_, settings_);
+  if (!fresh) return;
   if (group_) retired_.push_back(std::move(group_));
-  group_ = std::move(reloaded);
+  group_ = std::move(fresh);
   configuration_stamp_ = std::move(stamp);
+  is_doubted_ = false;
+  const auto now = std::chrono::steady_clock::now();
+  next_reload_check_ = now + settings_.reload_check_interval;
+  renewal_due_ = now + settings_.renewal_interval;
+}
+
+std::vector<std::string> dns_client::full_names(const std::string& host) {
+  renew_if_due();
+  std::vector<std::string> names;
+  if (group_ && std::ranges::count(host, '.') < group_->dots_min) {
+    for (const auto& domain : group_->domains)
+      names.push_back(host + '.' + domain);
+  }
+  names.push_back(host);
+  return names;
 }
 
 family_answer dns_client::find_in_hosts_file(const std::string& host) {
@@ -244,7 +145,7 @@ family_answer dns_client::find_in_hosts_file(const std::string& host) {
 }
 
 void dns_client::query(const std::string& host, ip_address::family kind, handler done) {
-  reload_if_changed();
+  renew_if_due();
   if (!group_) {
     return done({{}, {}, lookup_error::overloaded, "the DNS client could not start"});
   }
@@ -263,7 +164,7 @@ void dns_client::ask(std::unique_ptr<question> asked) {
   ares_addrinfo_hints hints{};
   hints.ai_family = asked->kind == ip_address::family::v4 ? AF_INET : AF_INET6;
   hints.ai_flags = ARES_AI_NOSORT;
-  const auto handle = asked->group->channels[asked->server]->handle;
+  const auto handle = asked->group->channels[asked->server]->handle();
   const auto host = asked->host;  // The question may be gone before c-ares has read its name.
   ares_getaddrinfo(
       handle, host.c_str(), nullptr, &hints,
@@ -288,6 +189,7 @@ void dns_client::answer(std::unique_ptr<question> asked, int status, const ares_
                         ? "no DNS server could be contacted"
                         : ares_strerror(status);
   }
+  if (asked->group == group_ && may_be_the_sockets_fault(answer.error)) is_doubted_ = true;
   if (is_worth_another_server(answer.error)) {
     if (asked->server == 0) asked->first_failure = answer;
     if (++asked->server < asked->group->channels.size()) return ask(std::move(asked));
@@ -309,7 +211,7 @@ lookup_error dns_client::error_of(const question& asked, int status) const {
     case ARES_ECONNREFUSED: break;  // Or no descriptor, no network, no server: the sockets know.
     default: return lookup_error::failed;
   }
-  switch (asked.group->channels[asked.server]->last_errno) {
+  switch (asked.group->channels[asked.server]->last_errno()) {
     case EMFILE:
     case ENFILE:
     case ENOMEM:
@@ -327,9 +229,9 @@ void dns_client::tick() {
   // A channel's callbacks may replace group_ or retire groups, so both are held.
   const auto current = group_;
   const auto retired = retired_;
-  const auto tick_group = [](const server_group& group) {
+  const auto tick_group = [](const dns_servers& group) {
     for (const auto& each : group.channels) {
-      ares_process_fd(each->handle, ARES_SOCKET_BAD, ARES_SOCKET_BAD);
+      ares_process_fd(each->handle(), ARES_SOCKET_BAD, ARES_SOCKET_BAD);
     }
   };
   if (current) tick_group(*current);

@@ -225,10 +225,11 @@ bool is_about_body(failure_reason reason) {
 std::optional<failure> classify_transfer(const transfer_facts& facts,
                                          const failure_context& context) {
   const auto found = failure_of(facts, context);
-  const bool is_wrong_status = facts.status >= 200 && facts.status != context.expected_status;
+  const bool is_wrong_status =
+      facts.status >= 200 && !accepts(context.accepted_statuses, facts.status);
   if (is_wrong_status && (!found || is_about_body(found->reason))) {
     return failure{http_status, "Status " + std::to_string(facts.status) + ", expected " +
-                                    std::to_string(context.expected_status)};
+                                    context.accepted_statuses};
   }
   if (!found && facts.status == 0) return unclassified(facts);
   return found;

@@ -4,7 +4,9 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
+#include "proto/model/accepted_statuses.hpp"
 #include "proto/model/heartbeat.hpp"
 
 namespace statushive::checks {
@@ -26,6 +28,7 @@ struct transfer_facts {
   std::string error_text;  ///< libcurl's error buffer.
   uint16_t status = 0;     ///< Of the last response head; 0 without one.
   std::string location;    ///< The response's Location, if any.
+  std::vector<std::string> cookies;  ///< With a Location: those to take there, in libcurl's form.
   bool is_ipv6 = false;    ///< The last connection that was tried.
   bool is_tls = false;
   bool is_connected = false;   ///< TCP.
@@ -44,7 +47,7 @@ struct failure_context {
   std::string host;
   uint16_t port = 0;
   std::chrono::milliseconds timeout{};
-  uint16_t expected_status = 0;
+  std::string accepted_statuses{default_accepted_statuses};
   int64_t now_seconds = 0;  ///< Unix time, for the age of certificates.
 };
 
@@ -66,8 +69,8 @@ enum class lookup_error : uint8_t {
   failed,
 };
 
-/// Why the transfer does not show the target up, or nothing when the response was read and has the
-/// expected status.
+/// Why the transfer does not show the target up, or nothing when the response was read and has an
+/// accepted status.
 [[nodiscard]] std::optional<failure> classify_transfer(const transfer_facts& facts,
                                                        const failure_context& context);
 

@@ -42,7 +42,7 @@ http_check::http_check(const surroundings& around, queued_check taken,
       policy_(std::move(policy)),
       slot_(slot),
       started_(std::chrono::steady_clock::now()),
-      url_(plan_.request.url),
+      url_(plan_.request.url, 0, plan_.request.url.find('#')),  // libcurl would take it along.
       method_(plan_.request.method) {}
 
 void http_check::start() {
@@ -106,6 +106,8 @@ void http_check::request() {
   transfer_spec spec;
   spec.url = url_;
   spec.method = method_;
+  spec.cookies = cookies_;
+  spec.accepted_statuses = plan_.request.accepted_statuses;
   spec.is_tls = plan_.target->is_tls;
   spec.port = plan_.target->port;
   spec.addresses = next_addresses();
@@ -133,7 +135,7 @@ void http_check::on_transfer_end(transfer_facts facts) {
   }
   const bool is_read = facts.curl_code == CURLE_OK || facts.is_body_cut;
   if (is_read && is_redirect(facts.status) && !facts.location.empty() &&
-      facts.status != plan_.request.expected_status) {
+      !accepts(plan_.request.accepted_statuses, facts.status)) {
     return follow(facts);
   }
   if (auto found = classify_transfer(facts, context())) {
@@ -142,11 +144,7 @@ void http_check::on_transfer_end(transfer_facts facts) {
     if (is_late) {
       found = failure{failure_reason::overloaded, "Timed out, but this server was late itself"};
     }
-    // One address without a route, as IPv6 often is, says nothing; what the others said counts.
-    if (found->reason == failure_reason::network_unreachable && address_failure_) {
-      found = std::move(address_failure_);
-    }
-    return fail(std::move(*found), facts.status);
+    return fail(telling(std::move(*found), std::move(address_failure_)), facts.status);
   }
   finish(failure_reason::none, "", facts.status);
 }
@@ -157,7 +155,7 @@ void http_check::note_failed_address(const transfer_facts& facts) {
   if (address_failure_ && is_own_trouble(address_failure_->reason)) address_failure_.reset();
 }
 
-void http_check::follow(const transfer_facts& facts) {
+void http_check::follow(transfer_facts& facts) {
   if (++redirects_ > around_.redirects_max) {
     return fail({failure_reason::too_many_redirects,
                  "More than " + std::to_string(around_.redirects_max) + " redirects"},
@@ -165,6 +163,7 @@ void http_check::follow(const transfer_facts& facts) {
   }
   url_ = redirect_url(url_, facts.location);
   method_ = method_after(facts.status, method_);
+  cookies_ = std::move(facts.cookies);
   plan_.target = parse_url(url_);
   begin_hop();
 }
@@ -205,7 +204,7 @@ failure_context http_check::context() const {
   context.host = plan_.target->host;
   context.port = plan_.target->port;
   context.timeout = plan_.request.timeout;
-  context.expected_status = plan_.request.expected_status;
+  context.accepted_statuses = plan_.request.accepted_statuses;
   context.now_seconds = std::chrono::system_clock::to_time_t(std::chrono::system_clock::now());
   return context;
 }
@@ -237,6 +236,11 @@ void http_check::finish(failure_reason reason, std::string message, uint16_t sta
   outcome.message = std::move(message);
   outcome.queue_time = whole_ms(started_ - plan_.submitted);
   around_.recipient.on_check_end(*this, std::move(outcome));
+}
+
+failure telling(failure last, std::optional<failure> earlier) {
+  if (last.reason == failure_reason::network_unreachable && earlier) return *std::move(earlier);
+  return last;
 }
 
 check_outcome outcome_without_start(const queued_check& check, const failure& why,

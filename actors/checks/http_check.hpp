@@ -14,8 +14,7 @@ namespace statushive::checks {
 /// guard about every address, requests, and follows a redirect by the next hop. All of it on the
 /// loop's thread; the deadline is kept by whoever owns the check.
 ///
-/// - A redirect is followed unless its status is the expected one: who expects 301 wants to see
-/// just that.
+/// - A redirect is followed unless its status is accepted: who accepts 301 wants to see just that.
 /// - A response with more body than wanted ends the check as if it had been read to the end.
 /// - A time-out counts against the target only if our own queue and loop took little of the time.
 class http_check final : resolver::waiter, transfer::client {
@@ -61,7 +60,7 @@ class http_check final : resolver::waiter, transfer::client {
   [[nodiscard]] std::vector<ip_address> next_addresses();
   void request();
   void note_failed_address(const transfer_facts& facts);
-  void follow(const transfer_facts& facts);
+  void follow(transfer_facts& facts);
   void on_resolved(const lookup_answer& answer) override;
   void on_transfer_end(transfer_facts facts) override;
   [[nodiscard]] bool is_own_delay(steady_time now) const;
@@ -78,11 +77,16 @@ class http_check final : resolver::waiter, transfer::client {
   phase phase_ = phase::idle;
   std::string url_;  ///< Of the current hop.
   http_method method_;
+  std::vector<std::string> cookies_;  ///< That earlier hops set: some sites ask who comes back.
   unsigned redirects_ = 0;
   std::vector<ip_address> untried_;         ///< Permitted addresses of the current hop.
   std::optional<failure> address_failure_;  ///< Of an address of the current hop: its first.
   transfer* transfer_ = nullptr;            ///< While transferring.
 };
+
+/// What a check says whose last address failed, and perhaps an earlier one. An address without a
+/// route from here, as IPv6 often is, says nothing; what the other said counts.
+[[nodiscard]] failure telling(failure last, std::optional<failure> earlier);
 
 /// The outcome of a check that ended in the queue.
 [[nodiscard]] check_outcome outcome_without_start(const queued_check& check, const failure& why,

@@ -76,10 +76,17 @@ void resolver::begin(const std::string& host, waiter& asker) {
   if (servers_.questions() == 0) next_tick_ = now() + dns_client::tick_interval;
   auto pending = std::make_shared<lookup>();
   pending->host = host;
+  pending->names = servers_.full_names(host);
   pending->waiters.push_back(&asker);
   pending_.emplace(host, pending);
+  ask(pending);
+}
+
+void resolver::ask(const std::shared_ptr<lookup>& pending) {
+  pending->answers = {};
+  const auto name = pending->names.front();
   for (size_t index = 0; index < families.size(); ++index) {
-    servers_.query(host, families[index], [this, pending, index](family_answer answer) {
+    servers_.query(name, families[index], [this, pending, index](family_answer answer) {
       on_family(pending, index, std::move(answer));
     });
   }
@@ -98,6 +105,12 @@ void resolver::on_family(const std::shared_ptr<lookup>& pending, size_t index,
 void resolver::conclude(const std::shared_ptr<lookup>& pending) {
   if (const auto half = std::exchange(pending->half, {})) half_answered_.erase(*half);
   auto [answer, ttl] = merge(pending->answers);
+  const bool is_other_name =
+      answer.error == lookup_error::nxdomain || answer.error == lookup_error::nodata;
+  if (is_other_name && pending->names.size() > 1 && !pending->waiters.empty()) {
+    pending->names.erase(pending->names.begin());
+    return ask(pending);
+  }
   const bool is_complete = pending->answers[0] && pending->answers[1];
   // Half an answer is kept for a moment only: the other half may be on its way.
   if (!answer.addresses.empty()) keep(pending->host, answer, is_complete ? ttl : bounds_.ttl_min);

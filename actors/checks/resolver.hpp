@@ -20,7 +20,8 @@ struct lookup_answer {
   std::string detail;
 };
 
-/// From names to addresses: the hosts file, then A and AAAA at once. Lookups of one name at one
+/// From names to addresses: the hosts file, then A and AAAA at once, of one full name after another
+/// where a short one may stand for several. Lookups of one name at one
 /// time share their questions, and answers are kept as long as they say, within bounds. When only
 /// one family answers, the other one is waited for a moment (RFC 8305, 3): broken servers drop
 /// AAAA. Of one thread.
@@ -58,6 +59,7 @@ class resolver {
   using half_order = std::multimap<steady_time, std::shared_ptr<lookup>>;
   struct lookup {
     std::string host;
+    std::vector<std::string> names;  ///< Full ones that it may stand for: the first is asked about.
     std::vector<waiter*> waiters;
     std::array<std::optional<family_answer>, 2> answers;  ///< IPv6, IPv4.
     bool is_concluded = false;
@@ -72,6 +74,7 @@ class resolver {
   [[nodiscard]] const lookup_answer* find_cached(const std::string& host);
   void keep(const std::string& host, const lookup_answer& answer, std::chrono::seconds ttl);
   void begin(const std::string& host, waiter& asker);
+  void ask(const std::shared_ptr<lookup>& pending);
   void on_family(const std::shared_ptr<lookup>& pending, size_t index, family_answer answer);
   void conclude(const std::shared_ptr<lookup>& pending);
 

@@ -61,6 +61,21 @@ bool load_directory(X509_STORE* store, const char* path) {
   return holds_authorities(path) && X509_STORE_load_path(store, path) == 1;
 }
 
+/// Browsers offer no DHE, so they get something better from servers that prefer it, often with 1024
+/// bits, which OpenSSL refuses. What the system's configuration leaves out stays out.
+void offer_no_dhe(SSL_CTX* context) {
+  const auto* const offered = SSL_CTX_get_ciphers(context);
+  std::string kept;
+  bool has_dhe = false;
+  for (int i = 0; i < sk_SSL_CIPHER_num(offered); ++i) {
+    const auto* const one = sk_SSL_CIPHER_value(offered, i);
+    const bool is_dhe = SSL_CIPHER_get_kx_nid(one) == NID_kx_dhe;
+    has_dhe |= is_dhe;
+    if (!is_dhe) kept.append(SSL_CIPHER_get_name(one)).append(1, ':');
+  }
+  if (has_dhe) SSL_CTX_set_cipher_list(context, kept.c_str());
+}
+
 }  // namespace
 
 bool holds_authorities(const std::filesystem::path& directory) {
@@ -105,9 +120,11 @@ void tls_trust::load() {
   source from;
   bool is_found = std::ranges::any_of(
       files, [&](const char* path) { return load_file(fresh.get(), path, from); });
-  if (!is_found && ca_file_.empty()) {
-    from = {};
-    is_found = load_directory(fresh.get(), X509_get_default_cert_dir());
+  if (!is_found) from = {};
+  const char* const chosen = std::getenv(X509_get_default_cert_dir_env());
+  if (ca_file_.empty() && (!is_found || chosen != nullptr)) {
+    const auto* const directory = chosen != nullptr ? chosen : X509_get_default_cert_dir();
+    is_found |= load_directory(fresh.get(), directory);
   }
   if (!is_found) return;
   store_ = std::move(fresh);
@@ -132,6 +149,9 @@ bool tls_trust::attach(SSL_CTX* context, certificate_verdict& verdict) const {
     SSL_CTX_set1_cert_store(context, store_.get());
   }
   SSL_CTX_set_verify(context, SSL_VERIFY_PEER, &on_verification);
+  // Since 3.0 OpenSSL refuses servers without RFC 5746 (migration_guide(7ssl)); browsers do not.
+  SSL_CTX_set_options(context, SSL_OP_LEGACY_SERVER_CONNECT);
+  offer_no_dhe(context);
   return SSL_CTX_set_ex_data(context, verdict_index(), &verdict) == 1;
 }
 

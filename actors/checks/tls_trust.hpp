@@ -21,8 +21,9 @@ namespace statushive::checks {
 /// Thread-safe.
 class tls_trust {
  public:
-  /// The certificates of `ca_file`, or the system's when it is empty (SSL_CERT_FILE, then libcurl's
-  /// built-in file, then OpenSSL's default file and directory).
+  /// The certificates of `ca_file`, or the system's when it is empty: SSL_CERT_FILE, else libcurl's
+  /// built-in file, else OpenSSL's default file; and SSL_CERT_DIR, or where there is no file
+  /// OpenSSL's default directory.
   explicit tls_trust(const std::string& ca_file);
 
   /// False when no authority was found: then every certificate would look untrusted, and that is
@@ -32,8 +33,8 @@ class tls_trust {
   /// the old ones stay.
   void refresh();
 
-  /// Makes a connection verify against these authorities and write what it finds to `verdict`,
-  /// which must live as long as the context. False when out of memory.
+  /// Makes a connection agree to what browsers do, verify against these authorities and write what
+  /// it finds to `verdict`, which must live as long as the context. False when out of memory.
   [[nodiscard]] bool attach(SSL_CTX* context, certificate_verdict& verdict) const;
 
  private:

@@ -1,11 +1,14 @@
 #include "actors/checks/transfer.hpp"
 
+#include <algorithm>
 #include <cerrno>
 #include <cstring>
 #include <optional>
 
 #include <netinet/in.h>
+#include <strings.h>
 #include <sys/socket.h>
+#include <unistd.h>
 
 namespace statushive::checks {
 namespace {
@@ -40,6 +43,20 @@ std::string in_url_form(const ip_address& address) {
   return address.kind == ip_address::family::v6 ? '[' + address.str() + ']' : address.str();
 }
 
+/// Events, cameras, radio: what goes on until the visitor leaves.
+bool is_stream(const char* content_type) {
+  constexpr std::array kinds{"text/event-stream", "multipart/x-mixed-replace", "audio/", "video/"};
+  return content_type != nullptr && std::ranges::any_of(kinds, [&](const char* kind) {
+           return strncasecmp(content_type, kind, std::strlen(kind)) == 0;
+         });
+}
+
+bool has_length(CURL* easy) {
+  curl_off_t bytes = -1;
+  return curl_easy_getinfo(easy, CURLINFO_CONTENT_LENGTH_DOWNLOAD_T, &bytes) == CURLE_OK &&
+         bytes >= 0;
+}
+
 bool is_past(CURL* easy, CURLINFO moment) {
   curl_off_t microseconds = 0;
   return curl_easy_getinfo(easy, moment, &microseconds) == CURLE_OK && microseconds > 0;
@@ -47,8 +64,8 @@ bool is_past(CURL* easy, CURLINFO moment) {
 
 }  // namespace
 
-transfer::transfer(const tls_trust& trust, size_t body_bytes_max)
-    : trust_(trust), body_bytes_max_(body_bytes_max), easy_(curl_easy_init()) {
+transfer::transfer(const tls_trust& trust, farewells& leaving, size_t body_bytes_max)
+    : trust_(trust), leaving_(leaving), body_bytes_max_(body_bytes_max), easy_(curl_easy_init()) {
   if (easy_ && !set_fixed_options()) easy_.reset();
 }
 
@@ -61,9 +78,13 @@ bool transfer::append(string_list& list, const std::string& entry) {
 }
 
 bool transfer::set_fixed_options() {
-  // Neither asks for leave to send nothing, nor gives nothing a type.
-  if (!append(request_headers_, "Expect:") || !append(request_headers_, "Content-Type:"))
-    return false;
+  // Neither asks for leave to send nothing, nor gives nothing a type. An encoding is asked for, as
+  // browsers do, but nobody reads the body: with CURLOPT_ACCEPT_ENCODING libcurl would decode it,
+  // and fail where it does not know the Content-Encoding.
+  for (const auto* const header :
+       {"Expect:", "Content-Type:", "Connection: close", "Accept-Encoding: gzip, deflate, br"}) {
+    if (!append(request_headers_, header)) return false;
+  }
   auto* const easy = easy_.get();
   curl_easy_setopt(easy, CURLOPT_PRIVATE, this);
   curl_easy_setopt(easy, CURLOPT_ERRORBUFFER, error_text_.data());
@@ -72,6 +93,10 @@ bool transfer::set_fixed_options() {
   curl_easy_setopt(easy, CURLOPT_PROTOCOLS_STR, "http,https");
   curl_easy_setopt(easy, CURLOPT_FOLLOWLOCATION, 0L);
   curl_easy_setopt(easy, CURLOPT_HTTP09_ALLOWED, 0L);
+  // Before 8.0.0 libcurl takes an HTTP/2 answer that was cut short for a whole one (its commit
+  // 48cd032623).
+  curl_easy_setopt(easy, CURLOPT_HTTP_VERSION, static_cast<long>(CURL_HTTP_VERSION_1_1));
+  curl_easy_setopt(easy, CURLOPT_COOKIEFILE, "");  // Reads none, but keeps those that are set.
   curl_easy_setopt(easy, CURLOPT_FRESH_CONNECT, 1L);
   curl_easy_setopt(easy, CURLOPT_FORBID_REUSE, 1L);
   // libcurl scans its cache of names in each transfer.
@@ -83,16 +108,19 @@ bool transfer::set_fixed_options() {
   curl_easy_setopt(easy, CURLOPT_SSLVERSION, static_cast<long>(CURL_SSLVERSION_TLSv1_2));
   curl_easy_setopt(easy, CURLOPT_CAINFO, nullptr);
   curl_easy_setopt(easy, CURLOPT_CAPATH, nullptr);
+  // Else libcurl puts the first store that it saw in place of ours, for a day.
+  curl_easy_setopt(easy, CURLOPT_CA_CACHE_TIMEOUT, 0L);
   curl_easy_setopt(easy, CURLOPT_SSL_CTX_FUNCTION, &transfer::on_tls_context);
   curl_easy_setopt(easy, CURLOPT_SSL_CTX_DATA, this);
   curl_easy_setopt(easy, CURLOPT_OPENSOCKETFUNCTION, &transfer::on_open_socket);
   curl_easy_setopt(easy, CURLOPT_OPENSOCKETDATA, this);
+  curl_easy_setopt(easy, CURLOPT_CLOSESOCKETFUNCTION, &transfer::on_close_socket);
+  curl_easy_setopt(easy, CURLOPT_CLOSESOCKETDATA, this);
   curl_easy_setopt(easy, CURLOPT_HEADERFUNCTION, &transfer::on_header);
   curl_easy_setopt(easy, CURLOPT_HEADERDATA, this);
   curl_easy_setopt(easy, CURLOPT_WRITEFUNCTION, &transfer::on_body);
   curl_easy_setopt(easy, CURLOPT_WRITEDATA, this);
   return curl_easy_setopt(easy, CURLOPT_HTTPHEADER, request_headers_.get()) == CURLE_OK &&
-         curl_easy_setopt(easy, CURLOPT_ACCEPT_ENCODING, "") == CURLE_OK &&
          curl_easy_setopt(easy, CURLOPT_USERAGENT, user_agent) == CURLE_OK;
 }
 
@@ -130,20 +158,37 @@ bool transfer::set_addresses(const transfer_spec& spec, const std::string& pin_n
   return append(connect_to_, "::" + pin_name + ':') && append(resolve_, entry);
 }
 
+/// Those alone, whatever an earlier request left in the handle.
+bool transfer::set_cookies(const std::vector<std::string>& cookies) {
+  curl_easy_setopt(easy_.get(), CURLOPT_COOKIELIST, "ALL");
+  return std::ranges::all_of(cookies, [this](const std::string& one) {
+    return curl_easy_setopt(easy_.get(), CURLOPT_COOKIELIST, one.c_str()) == CURLE_OK;
+  });
+}
+
+std::vector<std::string> transfer::cookies() const {
+  curl_slist* found = nullptr;
+  curl_easy_getinfo(easy_.get(), CURLINFO_COOKIELIST, &found);
+  const string_list owned(found);
+  std::vector<std::string> all;
+  for (; found != nullptr; found = found->next)
+    all.emplace_back(found->data);
+  return all;
+}
+
 bool transfer::prepare(const transfer_spec& spec, const std::string& pin_name,
                        const std::vector<std::string>& stale_pins, client& owner) {
   owner_ = &owner;
   policy_ = spec.policy;
-  has_begun_ = false;
+  accepted_statuses_ = spec.accepted_statuses;
+  has_begun_ = is_head_read_ = is_endless_ = false;
   header_bytes_ = body_bytes_ = 0;
   error_text_[0] = '\0';
   observed_ = {};
   observed_.is_tls = spec.is_tls;
-  if (!set_addresses(spec, pin_name, stale_pins)) return false;
+  if (!set_addresses(spec, pin_name, stale_pins) || !set_cookies(spec.cookies)) return false;
   auto* const easy = easy_.get();
   set_method(spec.method);
-  const long version = spec.is_tls ? CURL_HTTP_VERSION_2TLS : CURL_HTTP_VERSION_1_1;
-  curl_easy_setopt(easy, CURLOPT_HTTP_VERSION, version);
   curl_easy_setopt(easy, CURLOPT_TIMEOUT_MS,
                    static_cast<long>((spec.time_left + libcurl_time_reserve).count()));
   curl_easy_setopt(easy, CURLOPT_CONNECTTIMEOUT_MS,
@@ -176,6 +221,13 @@ transfer_facts transfer::facts(CURLcode code) const {
   if (status >= 300 && status < 400 &&
       curl_easy_header(easy, "Location", 0, CURLH_HEADER, -1, &location) == CURLHE_OK) {
     facts.location = location->value;
+    facts.cookies = cookies();
+  }
+  // The status decides where a body without a stated length has not ended, as it need not (RFC
+  // 9112, 6.3), and where libcurl objects to a header's line that browsers pass over.
+  if ((code == CURLE_OPERATION_TIMEDOUT && is_head_read_ && !has_length(easy)) ||
+      (code == CURLE_WEIRD_SERVER_REPLY && status >= 200)) {
+    facts.curl_code = CURLE_OK;
   }
   return facts;
 }
@@ -198,7 +250,7 @@ curl_socket_t transfer::on_open_socket(void* self, curlsocktype /*purpose*/,
     owner.observed_.os_errno = errno;
     return CURL_SOCKET_BAD;
   }
-  // No TIME_WAIT: with many checks of one address they use up the local ports.
+  // No TIME_WAIT: see farewells.
   const linger at_once{1, 0};
   setsockopt(fd, SOL_SOCKET, SO_LINGER, &at_once, sizeof at_once);
   return fd;
@@ -211,11 +263,36 @@ CURLcode transfer::on_tls_context(CURL* /*easy*/, void* context, void* self) {
   return is_attached ? CURLE_OK : CURLE_OUT_OF_MEMORY;
 }
 
-size_t transfer::on_header(char* /*bytes*/, size_t size, size_t count, void* self) {
+int transfer::on_close_socket(void* self, curl_socket_t fd) {
   auto& owner = *static_cast<transfer*>(self);
-  owner.header_bytes_ += size * count;
-  if (owner.header_bytes_ <= header_bytes_max) return size * count;
-  owner.observed_.is_header_cut = true;
+  if (owner.header_bytes_ == 0 || owner.is_endless_) return close(fd);
+  owner.leaving_.take(fd);
+  return 0;
+}
+
+/// Whether anything about the target depends on what follows the head that was just read.
+bool transfer::is_body_wanted() {
+  long status = 0;
+  curl_easy_getinfo(easy_.get(), CURLINFO_RESPONSE_CODE, &status);
+  if (status < 200) return true;  // Another head.
+  is_head_read_ = true;
+  const char* type = nullptr;
+  curl_easy_getinfo(easy_.get(), CURLINFO_CONTENT_TYPE, &type);
+  is_endless_ = is_stream(type) && !has_length(easy_.get());
+  return !is_endless_ && accepts(accepted_statuses_, static_cast<uint16_t>(status));
+}
+
+size_t transfer::on_header(char* bytes, size_t size, size_t count, void* self) {
+  auto& owner = *static_cast<transfer*>(self);
+  const auto length = size * count;
+  owner.header_bytes_ += length;
+  if (owner.header_bytes_ > header_bytes_max) {
+    owner.observed_.is_header_cut = true;
+    return 0;
+  }
+  const bool is_end = length > 0 && (bytes[0] == '\r' || bytes[0] == '\n');
+  if (!is_end || owner.is_head_read_ || owner.is_body_wanted()) return length;
+  owner.observed_.is_body_cut = true;
   return 0;
 }
 
@@ -223,7 +300,7 @@ size_t transfer::on_body(char* /*bytes*/, size_t size, size_t count, void* self)
   auto& owner = *static_cast<transfer*>(self);
   owner.body_bytes_ += size * count;
   if (owner.body_bytes_ <= owner.body_bytes_max_) return size * count;
-  owner.observed_.is_body_cut = true;
+  owner.observed_.is_body_cut = owner.is_endless_ = true;
   return 0;
 }
 

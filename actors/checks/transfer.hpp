@@ -9,6 +9,7 @@
 #include <curl/curl.h>
 
 #include "actors/checks/failure_classification.hpp"
+#include "actors/checks/farewells.hpp"
 #include "actors/checks/tls_trust.hpp"
 #include "proto/model/monitor.hpp"
 #include "proto/vocabulary/network.hpp"
@@ -19,6 +20,8 @@ namespace statushive::checks {
 struct transfer_spec {
   std::string url;
   http_method method = http_method::get;
+  std::vector<std::string> cookies;    ///< As transfer_facts has them, of the hops before.
+  std::string_view accepted_statuses;  ///< Of others nobody reads the body. Outlives the transfer.
   bool is_tls = false;
   uint16_t port = 0;
   /// One address, or one of each family, to be tried with a head start for IPv6 (RFC 8305). All
@@ -47,9 +50,9 @@ class transfer {
   /// Bytes of response headers; libcurl itself limits one header line, to 100 KiB.
   static constexpr size_t header_bytes_max = 256 << 10;
 
-  /// `trust` must outlive the transfer. A transfer whose handle() is null could not be made: out of
-  /// memory.
-  transfer(const tls_trust& trust, size_t body_bytes_max);
+  /// `trust` and `leaving` must outlive the transfer. A transfer whose handle() is null could not
+  /// be made: out of memory.
+  transfer(const tls_trust& trust, farewells& leaving, size_t body_bytes_max);
   transfer(const transfer&) = delete;
   transfer& operator=(const transfer&) = delete;
 
@@ -81,12 +84,17 @@ class transfer {
   void set_method(http_method method);
   [[nodiscard]] bool set_addresses(const transfer_spec& spec, const std::string& pin_name,
                                    const std::vector<std::string>& stale_pins);
+  [[nodiscard]] bool set_cookies(const std::vector<std::string>& cookies);
+  [[nodiscard]] std::vector<std::string> cookies() const;
+  [[nodiscard]] bool is_body_wanted();
   static curl_socket_t on_open_socket(void* self, curlsocktype purpose, curl_sockaddr* address);
+  static int on_close_socket(void* self, curl_socket_t fd);
   static CURLcode on_tls_context(CURL* easy, void* context, void* self);
   static size_t on_header(char* bytes, size_t size, size_t count, void* self);
   static size_t on_body(char* bytes, size_t size, size_t count, void* self);
 
   const tls_trust& trust_;
+  farewells& leaving_;
   const size_t body_bytes_max_;
   string_list request_headers_;
   string_list connect_to_;
@@ -94,8 +102,11 @@ class transfer {
   std::array<char, CURL_ERROR_SIZE> error_text_{};
   client* owner_ = nullptr;
   const address_policy* policy_ = nullptr;
+  std::string_view accepted_statuses_;
   std::string pin_;
   bool has_begun_ = false;  ///< Until then, libcurl's figures are those of the request before.
+  bool is_head_read_ = false;  ///< Of the answer itself, not of a 103 before it.
+  bool is_endless_ = false;    ///< So is the body: its server would not close the connection.
   size_t header_bytes_ = 0;
   size_t body_bytes_ = 0;
   transfer_facts observed_;  ///< What callbacks saw; libcurl's own part is added at the end.

@@ -8,7 +8,11 @@ constexpr size_t idle_max = 512;
 }  // namespace
 
 transfer_set::transfer_set(event_loop& loop, const tls_trust& trust, size_t body_bytes_max)
-    : loop_(loop), trust_(trust), body_bytes_max_(body_bytes_max), multi_(curl_multi_init()) {
+    : loop_(loop),
+      trust_(trust),
+      body_bytes_max_(body_bytes_max),
+      leaving_(loop),
+      multi_(curl_multi_init()) {
   if (multi_ == nullptr) return;
   curl_multi_setopt(multi_, CURLMOPT_SOCKETFUNCTION, &transfer_set::on_socket);
   curl_multi_setopt(multi_, CURLMOPT_SOCKETDATA, this);
@@ -26,7 +30,7 @@ transfer_set::~transfer_set() {
 transfer* transfer_set::start(const transfer_spec& spec, transfer::client& owner) {
   std::unique_ptr<transfer> fresh;
   if (idle_.empty()) {
-    fresh = std::make_unique<transfer>(trust_, body_bytes_max_);
+    fresh = std::make_unique<transfer>(trust_, leaving_, body_bytes_max_);
   } else {
     fresh = std::move(idle_.back());
     idle_.pop_back();
@@ -57,7 +61,13 @@ void transfer_set::recycle(transfer& ended) {
   if (idle_.size() < idle_max) idle_.push_back(std::move(owned.mapped()));
 }
 
+std::optional<steady_time> transfer_set::next_deadline() const {
+  const auto farewell = leaving_.next_deadline();
+  return farewell && (!deadline_ || *farewell < *deadline_) ? farewell : deadline_;
+}
+
 void transfer_set::on_time(steady_time now) {
+  leaving_.on_time(now);
   if (!deadline_ || *deadline_ > now) return;
   deadline_.reset();
   int running = 0;

@@ -27,7 +27,7 @@ class transfer_set final : event_loop::listener {
   transfer_facts abort(transfer& running, CURLcode code);
 
   /// When on_time() must be called at the latest.
-  [[nodiscard]] std::optional<steady_time> next_deadline() const { return deadline_; }
+  [[nodiscard]] std::optional<steady_time> next_deadline() const;
   void on_time(steady_time now);
   /// Tells the owners of requests that ended. They may start others.
   void report_ended();
@@ -41,6 +41,7 @@ class transfer_set final : event_loop::listener {
   event_loop& loop_;
   const tls_trust& trust_;
   const size_t body_bytes_max_;
+  farewells leaving_;
   CURLM* multi_;
   std::optional<steady_time> deadline_;
   std::unordered_map<transfer*, std::unique_ptr<transfer>> running_;

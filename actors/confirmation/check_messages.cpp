@@ -29,7 +29,8 @@ std::string encode(const checks::check_request& request) {
   message.set_type(static_cast<uint32_t>(monitor_type::http));
   message.set_url(request.url);
   message.set_method(static_cast<uint32_t>(request.method));
-  message.set_expected_status(request.expected_status);
+  message.set_expected_status(first_accepted(request.accepted_statuses));
+  message.set_accepted_statuses(request.accepted_statuses);
   message.set_timeout_ms(whole_ms(request.timeout));
   return message.SerializeAsString();
 }
@@ -47,12 +48,13 @@ result<checks::check_request> decode_check_request(std::string_view bytes) {
   spec.url = message.url();
   spec.method = static_cast<http_method>(message.method());
   spec.expected_status = static_cast<uint16_t>(message.expected_status());
+  spec.accepted_statuses = message.accepted_statuses();
   spec.timeout = std::chrono::milliseconds(message.timeout_ms());
   if (auto valid = validate(spec); !valid) return valid.failure();
   checks::check_request request;
   request.url = std::move(spec.url);
   request.method = spec.method;
-  request.expected_status = spec.expected_status;
+  request.accepted_statuses = accepted_statuses_of(spec);
   request.timeout = spec.timeout;
   return request;
 }

@@ -75,7 +75,7 @@ struct confirmer_state {
 void confirmer_state::confirm(confirm_failure& failure) {
   const auto members = environment.others->members();
   if (members.size() == 1 && members[0].id == environment.self) {
-    return answer(failure.client, {failure.token, failure_verdict::confirmed, {}, {}});
+    return answer(failure.client, {failure.token, failure_verdict::unconfirmed, {}, {}});
   }
   if (rounds.size() >= environment.open_max) {
     return answer(failure.client, {failure.token, failure_verdict::own_trouble, {}, {}});

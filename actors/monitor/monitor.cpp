@@ -14,7 +14,7 @@ constexpr std::chrono::seconds overload_pause{30};
 
 [[nodiscard]] bool has_other_target(const monitor_spec& a, const monitor_spec& b) {
   return a.type != b.type || a.url != b.url || a.method != b.method || a.timeout != b.timeout ||
-         a.expected_status != b.expected_status;
+         accepted_statuses_of(a) != accepted_statuses_of(b);
 }
 
 }  // namespace
@@ -42,14 +42,10 @@ void monitor_actor_state::set_spec(monitor_spec changed) {
   spec.name = {};
 }
 
-void monitor_actor_state::record(heartbeat beat, timestamp at, effect meaning,
-                                 std::vector<heartbeat> witnesses) {
+void monitor_actor_state::record(heartbeat beat, timestamp at, std::vector<heartbeat> witnesses) {
   count(beat);
   storage::cut_to_recordable(beat);
-  transition_tracker::verdict verdict;
-  if (meaning == effect::may_change_state) {
-    verdict = transitions->decide(beat, at, std::move(witnesses));
-  }
+  const auto verdict = transitions->decide(beat, at, std::move(witnesses));
   self->send(place.shard, record_heartbeat{std::move(beat), verdict.token});
   if (verdict.withdraw_proposal) withdraw();
 }

@@ -46,8 +46,9 @@ enum class first_check : uint8_t {
 /// checked at once, in the same slot if that one still lasts.
 ///
 /// Where there are other nodes, they are asked before a failure counts. If one of them reaches the
-/// target, it is degraded, because only this node does not. If they cannot say, the monitor is down
-/// after the next failure, and where this node may be cut off, it has no data.
+/// target, it is degraded, because only this node does not. If they cannot say, or there are none,
+/// it is checked again within seconds and down after another failure; where this node may be cut
+/// off, it has no data.
 [[nodiscard]] monitor_actor spawn_monitor(caf::actor_system& system,
                                           std::shared_ptr<const monitor_environment> environment,
                                           monitor_place place, const monitor& subject,

@@ -32,6 +32,7 @@ struct slot_check {
   uint32_t token = 0;         ///< 0: none is in flight.
   bool is_stale = false;      ///< The outcome is not about the present spec.
   bool is_repeating = false;  ///< None is in flight, and the slot has no heartbeat yet.
+  bool is_doubted = false;    ///< It is repeated soon, because nobody else could confirm it.
   bool is_made_up = false;    ///< Late, for the shard's former owner: the next slot waits for it.
   steady_time started;
   steady_time ended;  ///< When none is in flight.
@@ -63,7 +64,6 @@ struct monitor_actor_state {
   std::unique_ptr<heartbeat> failure;
   uint32_t confirmation_token = 0;
   steady_time confirm_again_at;
-  bool is_unconfirmed = false;  ///< So was the latest failure that would have been news.
   bool will_propose_again = false;
   std::optional<monitor_state> reported_state;  ///< As which the node's gauge has this monitor.
 
@@ -103,10 +103,7 @@ struct monitor_actor_state {
   void go_on(moment at);
   void confirm(heartbeat beat);
   [[nodiscard]] bool is_next_slot_far() const;
-  [[nodiscard]] bool look_again(moment at);
-  enum class effect : uint8_t { may_change_state, none };
-  void record(heartbeat beat, timestamp at, effect meaning = effect::may_change_state,
-              std::vector<heartbeat> witnesses = {});
+  void record(heartbeat beat, timestamp at, std::vector<heartbeat> witnesses = {});
   void count(const heartbeat& beat) const;
   /// Brings the node's gauge of states up to the committed one.
   void report_state();

@@ -13,13 +13,16 @@ namespace {
 constexpr std::chrono::seconds outcome_grace{30};
 /// An outcome that is later than this after the time-out comes from a node that stood still.
 constexpr std::chrono::seconds outcome_delay_max{5};
-/// A check that said nothing, or a failure that nobody could judge, waits for the next slot, or if
-/// that is further away than this, for another check in the same one.
+/// After a check that said nothing the next slot is waited for, or if that is further away than
+/// this, another check in the same one.
 constexpr std::chrono::minutes next_slot_wait_max{1};
 /// For an outage that goes on.
 constexpr std::chrono::minutes confirmation_age_max{5};
 /// Between the end of a failed check and its repetition, however short the retry interval is.
 constexpr std::chrono::seconds repetition_pause_min{1};
+/// The same where nobody else could confirm the failure: time enough for a server that starts
+/// again.
+constexpr std::chrono::seconds second_look_pause{2};
 
 }  // namespace
 
@@ -105,6 +108,7 @@ void monitor_actor_state::begin_slot(timestamp slot, moment at) {
 
 /// From start to start, as slots are, so that by default all repetitions come before the next slot.
 steady_time monitor_actor_state::repetition_due() const {
+  if (check.is_doubted) return check.ended + second_look_pause;
   return std::max(check.started + retry_interval_of(spec), check.ended + repetition_pause_min);
 }
 
@@ -138,7 +142,7 @@ checks::check_request monitor_actor_state::request() const {
   checks::check_request wanted;
   wanted.url = spec.url;
   wanted.method = spec.method;
-  wanted.expected_status = spec.expected_status;
+  wanted.accepted_statuses = accepted_statuses_of(spec);
   wanted.timeout = spec.timeout;
   return wanted;
 }
@@ -214,7 +218,6 @@ void monitor_actor_state::conclude(const slot_check& ended, heartbeat beat, mome
     check.ended = at.steady;
     confirm(std::move(beat));
   } else {
-    if (beat.result != check_result::no_data) is_unconfirmed = false;
     record(std::move(beat), at.wall);
   }
 }
@@ -222,9 +225,9 @@ void monitor_actor_state::conclude(const slot_check& ended, heartbeat beat, mome
 /// An outage is confirmed now and then while it lasts: others may reach the target again, or this
 /// node may have it from one that did not.
 bool monitor_actor_state::is_to_confirm(bool is_news, moment at) const {
-  if (!environment->confirmer || spec.confirmations == 0) return false;
-  return is_news ||
-         (transitions->standing().state == monitor_state::down && at.steady >= confirm_again_at);
+  if (spec.confirmations == 0) return false;
+  return is_news || (environment->confirmer && at.steady >= confirm_again_at &&
+                     transitions->standing().state == monitor_state::down);
 }
 
 void monitor_actor_state::repeat(const slot_check& ended, moment at) {
@@ -248,21 +251,18 @@ void monitor_actor_state::drop_check() {
 
 void monitor_actor_state::confirm(heartbeat beat) {
   failure = std::make_unique<heartbeat>(std::move(beat));
+  ++confirmation_token;
+  if (!environment->confirmer) {
+    failure_judged alone{confirmation_token, failure_verdict::unconfirmed, {}, {}};
+    return on_judged(alone);
+  }
   self->send(environment->confirmer,
-             confirm_failure{caf::actor_cast<confirmation_client_actor>(self), ++confirmation_token,
+             confirm_failure{caf::actor_cast<confirmation_client_actor>(self), confirmation_token,
                              id, request(), spec.confirmations});
 }
 
 bool monitor_actor_state::is_next_slot_far() const {
   return spec.interval > next_slot_wait_max;
-}
-
-/// Not after an answer that is as late as a node that stood still makes it.
-bool monitor_actor_state::look_again(moment at) {
-  const bool is_late = at.steady - check.ended > 2 * spec.timeout + outcome_delay_max;
-  if (is_late || !is_next_slot_far() || !attempts.spoil()) return false;
-  repeat(check, at);
-  return true;
 }
 
 void monitor_actor_state::on_judged(failure_judged& judged) {
@@ -271,27 +271,30 @@ void monitor_actor_state::on_judged(failure_judged& judged) {
   auto beat = std::move(*std::exchange(failure, nullptr));
   auto witnesses = seen_by(judged.reports, beat);
   confirm_again_at = at.steady + confirmation_age_max;
-  const bool was_unconfirmed =
-      std::exchange(is_unconfirmed, judged.verdict == failure_verdict::unconfirmed);
-  auto meaning = effect::may_change_state;
-  switch (judged.verdict) {
+  // An answer that is so late was read by a node that stood still.
+  const bool is_late = at.steady - check.ended > 2 * spec.timeout + outcome_delay_max;
+  const bool is_unconfirmed = judged.verdict == failure_verdict::unconfirmed;
+  switch (is_unconfirmed && is_late ? failure_verdict::own_trouble : judged.verdict) {
     case failure_verdict::confirmed: break;
     case failure_verdict::contradicted:
       beat = degraded(std::move(beat), witnesses, judged.reached_from);
       break;
     case failure_verdict::unconfirmed:
-      if (was_unconfirmed) break;
-      if (look_again(at)) return go_on(at);
-      meaning = effect::none;
-      break;
+      if (!transitions->is_news(beat.result) || !attempts.doubt()) break;
+      repeat(check, at);
+      check.is_doubted = true;
+      return go_on(at);
     case failure_verdict::own_trouble:
-      if (look_again(at)) return go_on(at);
+      if (!is_late && is_next_slot_far() && attempts.spoil()) {
+        repeat(check, at);
+        return go_on(at);
+      }
       beat.result = check_result::no_data;
       beat.reason = failure_reason::network_unreachable;
       beat.message = "this node may be cut off: " + beat.message;
       break;
   }
-  record(std::move(beat), at.wall, meaning, std::move(witnesses));
+  record(std::move(beat), at.wall, std::move(witnesses));
   go_on(at);
 }
 

@@ -11,6 +11,12 @@ bool slot_attempts::decides(check_result found, bool is_news, uint8_t retries) {
   return false;
 }
 
+bool slot_attempts::doubt() {
+  if (failed_ > 0) return false;
+  ++failed_;
+  return true;
+}
+
 bool slot_attempts::spoil() {
   if (spoiled_ >= spoiled_max) return false;
   ++spoiled_;

@@ -26,6 +26,9 @@ class slot_attempts {
   /// result would change the monitor's state. REQUIRES: no earlier one has decided;
   /// retries <= retries_max
   [[nodiscard]] bool decides(check_result found, bool is_news, uint8_t retries);
+  /// Nobody else could confirm the failure that has decided: true when another check must show it,
+  /// too, because none has yet.
+  [[nodiscard]] bool doubt();
   /// What has decided says nothing, because of our own trouble: true when the slot may have
   /// another check for it.
   [[nodiscard]] bool spoil();

@@ -13,9 +13,9 @@ namespace statushive::actors {
 
 /// What other nodes say to a failure that would take a monitor down.
 enum class failure_verdict : uint8_t {
-  confirmed,     ///< Enough of them see it, too, or there are none.
+  confirmed,     ///< Enough of them see it, too.
   contradicted,  ///< At least one reaches the target.
-  unconfirmed,   ///< Too few could say, but the cluster still counts on this node.
+  unconfirmed,   ///< There are none, or too few could say; the cluster still counts on this node.
   own_trouble    ///< Too few could say, and it may be this node that is cut off.
 };
 

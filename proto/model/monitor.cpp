@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "proto/model/accepted_statuses.hpp"
+
 namespace statushive {
 namespace {
 
@@ -67,11 +69,14 @@ constexpr row spec_rows[] = {
      at<&spec::expected_status>,
      {.name = "expected_status",
       .use = optional,
-      .low = expected_status_min,
-      .high = expected_status_max,
+      .low = status_min,
+      .high = status_max,
       .fallback = "200",
-      .meaning = {"The HTTP status of an answer that counts as up.",
-                  "Le statut HTTP d'une réponse pour que le moniteur soit en ligne."}}},
+      .meaning = {"The older form of `accepted_statuses`, for one status; 200 stands for "
+                  "`200-299`.",
+                  "L'ancienne forme de `accepted_statuses`, pour un seul statut ; 200 vaut "
+                  "`200-299`."}}},
+    {15, at<&spec::accepted_statuses>, {}, {.since_level = 3}},
     {9,
      at<&spec::retries>,
      {.name = "retries",
@@ -101,10 +106,12 @@ constexpr row spec_rows[] = {
       .use = optional,
       .high = confirmations_max,
       .fallback = "1",
-      .meaning = {"How many other nodes must see the failure too before the monitor counts as "
-                  "down, if the cluster has so many.",
-                  "Combien d'autres nœuds doivent constater l'échec aussi avant que le moniteur "
-                  "soit considéré comme hors ligne, si le cluster en a autant."}},
+      .meaning =
+          {"How many other nodes must see the failure too before the monitor counts as "
+           "down, if the cluster has so many; with 0 nobody looks again.",
+           "Combien d'autres nœuds doivent constater l'échec aussi avant que le moniteur "
+           "soit considéré comme hors ligne, si le cluster en a autant ; avec 0, personne ne "
+           "vérifie de nouveau."}},
      {.how = storing::unless_default, .since_level = 2}},
     {11,
      at<&spec::opens_incidents>,
@@ -171,9 +178,30 @@ std::chrono::seconds retry_interval_of(const monitor_spec& spec) {
                     std::chrono::seconds(60));
 }
 
+monitor_spec changed(monitor_spec spec, const monitor_patch& by) {
+  const auto expected_before = spec.expected_status;
+  spec = by.applied_to(std::move(spec));
+  if (by.find(&monitor_spec::accepted_statuses)) {
+    if (const auto first = first_accepted(spec.accepted_statuses)) spec.expected_status = first;
+  } else if (spec.expected_status != expected_before) {
+    spec.accepted_statuses.clear();
+  }
+  return spec;
+}
+
+std::string accepted_statuses_of(const monitor_spec& spec) {
+  if (!spec.accepted_statuses.empty()) return spec.accepted_statuses;
+  return spec.expected_status == monitor_spec().expected_status
+             ? std::string(default_accepted_statuses)
+             : std::to_string(spec.expected_status);
+}
+
 result<void> validate(const monitor_spec& spec) {
   if (auto in_range = check_ranges(spec); !in_range) return in_range;
   if (auto target = parse_url(spec.url); !target) return target.failure();
+  if (!spec.accepted_statuses.empty()) {
+    if (auto valid = validate_accepted_statuses(spec.accepted_statuses); !valid) return valid;
+  }
   for (auto tag = spec.tags.begin(); tag != spec.tags.end(); ++tag) {
     if (std::find(spec.tags.begin(), tag, *tag) != tag)
       return invalid_field("tags", "has \"" + *tag + "\" more than once");

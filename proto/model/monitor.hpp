@@ -53,8 +53,6 @@ inline constexpr std::chrono::seconds interval_max{86400};
 inline constexpr std::chrono::seconds default_interval{60};
 inline constexpr std::chrono::milliseconds timeout_min{1000};
 inline constexpr std::chrono::milliseconds timeout_max{60000};
-inline constexpr int expected_status_min = 100;
-inline constexpr int expected_status_max = 599;
 inline constexpr uint8_t retries_max = 10;
 inline constexpr uint8_t confirmations_max = 4;
 inline constexpr size_t tags_max = 20;
@@ -68,7 +66,10 @@ struct monitor_spec {
   http_method method = http_method::get;
   std::chrono::seconds interval = default_interval;
   std::chrono::milliseconds timeout{10000};
+  /// The older way to choose one status; 200 stands for default_accepted_statuses. Where
+  /// accepted_statuses has any, its first.
   uint16_t expected_status = 200;
+  std::string accepted_statuses;  ///< As accepted_statuses.hpp has them; empty: see above.
   bool active = true;
   /// Failed checks that are repeated before the monitor is down. <= retries_max
   uint8_t retries = 0;
@@ -98,6 +99,12 @@ struct monitor_spec {
 [[nodiscard]] result<void> validate(const monitor_spec& spec);
 
 using monitor_patch = changes<monitor_spec>;
+
+/// The spec with these changes, in which both fields about statuses agree.
+[[nodiscard]] monitor_spec changed(monitor_spec spec, const monitor_patch& by);
+
+/// Which statuses of an answer are a success: `200-299,301`.
+[[nodiscard]] std::string accepted_statuses_of(const monitor_spec& spec);
 
 /// Whether the URL's literal address, if it has one, may be reached. Names are judged when they are
 /// resolved. Errors: invalid_argument at `url`.

@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "proto/fields/answer_field.hpp"
+#include "proto/model/accepted_statuses.hpp"
 #include "rest/json/paging.hpp"
 
 namespace statushive::rest {
@@ -50,6 +51,21 @@ constexpr resource_field<overview, monitor_patch> monitor_table[] = {
                   "L'identifiant du moniteur, qui ne change jamais."}},
      [](json_writer& to, const overview& from) { to.value(from.monitor.id); }},
     members_of<overview, monitor_patch, spec_of, std::identity{}>(),
+    {{.name = "accepted_statuses",
+      .type = text,
+      .use = optional,
+      .low = 1,
+      .high = accepted_statuses_characters_max,
+      .fallback = "\"200-299\"",
+      .meaning = {"The HTTP statuses of an answer that count as up: numbers and ranges. A redirect "
+                  "is followed unless its status is among them.",
+                  "Les statuts HTTP d'une réponse pour que le moniteur soit en ligne : des nombres "
+                  "et des plages. Une redirection est suivie, sauf si son statut en fait partie."},
+      .example = "\"200-299,301\""},
+     [](json_writer& to, const overview& from) { to.value(accepted_statuses_of(spec_of(from))); },
+     [](monitor_patch& into, const json_value& value) {
+       into[&monitor_spec::accepted_statuses] = *value.text();
+     }},
     {{.name = "paused_reason",
       .type = choice,
       .is_nullable = true,
@@ -207,7 +223,7 @@ constexpr resource<monitor_list> lists(list_table);
 }  // namespace
 
 monitor_draft draft_of(const monitor_patch& body) {
-  return {body.applied_to({}), body.find(&monitor_spec::interval) != nullptr};
+  return {changed({}, body), body.find(&monitor_spec::interval) != nullptr};
 }
 
 const resource<monitor_overview, monitor_patch>& monitor_resource() {

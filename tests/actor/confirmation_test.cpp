@@ -109,19 +109,21 @@ BOOST_AUTO_TEST_CASE(a_target_that_only_this_node_does_not_reach_is_degraded) {
   BOOST_TEST((committed_state() == monitor_state::down));
 }
 
-BOOST_AUTO_TEST_CASE(without_an_answer_the_outage_waits_for_the_next_slot_and_the_lease_is_enough) {
+BOOST_AUTO_TEST_CASE(without_an_answer_a_second_failure_and_the_lease_are_enough) {
   answer(down());
   others_see({});
   next_slot();
-  advance(21s);
-  BOOST_TEST((beats().back().result == check_result::down));
-  BOOST_TEST(state->proposed.empty());
+  const auto before = beats().size();
+  advance(2 * subject.spec.timeout + 3s);  // The others say nothing; the node looks again.
+  BOOST_TEST(engine.started.size() == 2U);
   BOOST_TEST(counters.failures_unconfirmed == 1U);
-  next_slot();
-  advance(20s);
+  BOOST_TEST(beats().size() == before);
+  BOOST_TEST(state->proposed.empty());
+  advance(2 * subject.spec.timeout + 1s);
   BOOST_TEST_REQUIRE(state->committed.size() == 1U);
   BOOST_TEST((state->committed[0].to == monitor_state::down));
   BOOST_TEST(state->committed[0].confirmed_by.empty());
+  BOOST_TEST(beats()[before].attempt == 2);
 }
 
 BOOST_AUTO_TEST_CASE(an_answer_counts_within_twice_the_time_out) {
@@ -241,11 +243,14 @@ BOOST_AUTO_TEST_CASE(a_monitor_that_asks_for_no_confirmation_gets_none) {
   BOOST_TEST(neighbours->asked.empty());
 }
 
-BOOST_AUTO_TEST_CASE(a_cluster_of_one_has_nobody_to_ask) {
+BOOST_AUTO_TEST_CASE(a_cluster_of_one_has_nobody_to_ask_and_looks_again_itself) {
   neighbours->nodes.resize(1);
   answer(down());
   next_slot();
+  BOOST_TEST((committed_state() == monitor_state::up));
+  advance(2s);
   BOOST_TEST((committed_state() == monitor_state::down));
+  BOOST_TEST(engine.started.size() == 2U);
 }
 
 BOOST_AUTO_TEST_CASE(another_target_makes_what_the_others_say_worthless) {
@@ -263,6 +268,67 @@ BOOST_AUTO_TEST_CASE(another_target_makes_what_the_others_say_worthless) {
 }
 
 BOOST_AUTO_TEST_SUITE_END()
+
+/// A monitor that is up, on a node without others.
+struct watched_alone : one_monitor {
+  explicit watched_alone(const std::function<void(monitor_spec&)>& adjust = {})
+      : one_monitor(60s, [&](monitor_spec& spec) {
+          spec.confirmations = 1;
+          if (adjust) adjust(spec);
+        }) {
+    advance(grid().after(wall()) - wall() + 30s);
+    BOOST_TEST_REQUIRE((committed_state() == monitor_state::up));
+    state->proposed.clear();
+    engine.started.clear();
+  }
+  void fail_first() {
+    engine.target = [this](const checks::check_request&) {
+      return engine.started.size() > 1 ? up() : down();
+    };
+  }
+  void next_slot() { advance(grid().after(wall()) - wall() + 1s); }
+};
+
+BOOST_AUTO_TEST_CASE(one_lost_answer_is_no_outage) {
+  watched_alone node;
+  node.fail_first();
+  node.next_slot();
+  BOOST_TEST(node.engine.started.size() == 1U);
+  node.advance(2s);
+  BOOST_TEST(node.engine.started.size() == 2U);
+  BOOST_TEST((node.beats().back().result == check_result::up));
+  BOOST_TEST(node.beats().back().attempt == 2);
+  node.advance(5min);
+  BOOST_TEST(node.state->proposed.empty());
+  BOOST_TEST(node.engine.started.size() == 7U);
+}
+
+BOOST_AUTO_TEST_CASE(an_outage_is_known_within_seconds_and_its_later_checks_are_single) {
+  watched_alone node;
+  node.answer(down());
+  node.next_slot();
+  BOOST_TEST((node.committed_state() == monitor_state::up));
+  node.advance(2s);
+  BOOST_TEST((node.committed_state() == monitor_state::down));
+  node.advance(10min);
+  BOOST_TEST(node.engine.started.size() == 12U);
+}
+
+BOOST_AUTO_TEST_CASE(who_has_retries_or_wants_no_confirmation_is_told_without_another_look) {
+  watched_alone retrying([](monitor_spec& spec) {
+    spec.retries = 1;
+    spec.retry_interval = 10s;
+  });
+  retrying.answer(down());
+  retrying.next_slot();
+  retrying.advance(10s);
+  BOOST_TEST((retrying.committed_state() == monitor_state::down));
+  BOOST_TEST(retrying.engine.started.size() == 2U);
+  watched_alone hasty([](monitor_spec& spec) { spec.confirmations = 0; });
+  hasty.answer(down());
+  hasty.next_slot();
+  BOOST_TEST((hasty.committed_state() == monitor_state::down));
+}
 
 BOOST_AUTO_TEST_CASE(
     a_failure_that_nobody_could_judge_is_checked_again_long_before_a_distant_slot) {

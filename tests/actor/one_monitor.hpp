@@ -22,6 +22,7 @@ struct one_monitor : virtual_node {
       : virtual_node(self, std::make_shared<fake_journal>(), std::make_shared<fake_state>(self, 4),
                      from_ms(1'700'000'123'456), std::move(others)),
         subject(make_monitor(interval)) {
+    if (neighbours) subject.spec.confirmations = 1;
     if (adjust) adjust(subject.spec);
     state->place(subject);
     start();

@@ -365,6 +365,7 @@ monitor virtual_node::make_monitor(std::chrono::seconds interval) {
   value.spec.name = "a site";
   value.spec.url = "http://a-site.example/" + std::to_string(last_number_);
   value.spec.interval = interval;
+  value.spec.confirmations = 0;  // The first failure counts.
   value.standing.since = value.created_at = value.updated_at = wall();
   return value;
 }

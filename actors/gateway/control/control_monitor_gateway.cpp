@@ -127,7 +127,7 @@ class control_monitor_gateway::state {
     const auto now = services.control.view();
     auto subject = owned_monitor(now, who, id);
     if (!subject) return subject.failure();
-    const auto merged = patch.applied_to(subject->spec);
+    const auto merged = changed(subject->spec, patch);
     if (auto sound = validate(merged); !sound) return sound;
     if (merged.url != subject->spec.url) {
       if (auto allowed = check_target(now, merged); !allowed) return allowed;

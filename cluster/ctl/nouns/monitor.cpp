@@ -64,7 +64,7 @@ std::string render_details(const json::object& answer) {
       {"method", text_of(monitor, "method")},
       {"interval", duration_of_seconds(monitor, "interval_seconds")},
       {"timeout", duration_of_ms(monitor, "timeout_ms")},
-      {"expected status", number_of(monitor, "expected_status")},
+      {"expected status", text_of(monitor, "accepted_statuses")},
       {"retries", retries_of(monitor)},
       {"confirmations", number_of(monitor, "confirm")},
       {"incidents", yes_or_no(monitor, "opens_incidents") == "no"
@@ -126,6 +126,7 @@ struct monitor_arguments {
   std::string interval;
   std::string timeout;
   std::optional<unsigned> expected_status;
+  std::optional<std::string> accepted_statuses;
   std::optional<unsigned> retries;
   std::string retry_interval;
   std::optional<unsigned> confirm;
@@ -170,6 +171,7 @@ result<json::object> fields_of(const monitor_arguments& given) {
   if (!added) return added.failure();
   if (const auto timeout = given_duration(given.timeout)) body["timeout_ms"] = timeout->count();
   if (given.expected_status) body["expected_status"] = *given.expected_status;
+  if (given.accepted_statuses) body["accepted_statuses"] = *given.accepted_statuses;
   if (given.retries) body["retries"] = *given.retries;
   added = add_seconds(body, "retry_interval_seconds", "--retry-interval", given.retry_interval);
   if (!added) return added.failure();
@@ -271,7 +273,10 @@ void add_check_options(CLI::App& to, monitor_arguments& into) {
       *to.add_option("--interval", into.interval, "From check to check: 60, 60s, 4m10s"));
   expect_duration(
       *to.add_option("--timeout", into.timeout, "When a check has failed: 10s, 2500ms"));
-  to.add_option("--expected-status", into.expected_status, "HTTP status that counts as up")
+  to.add_option("--accepted-statuses", into.accepted_statuses,
+                "HTTP statuses that count as up: 200-299,301")
+      ->type_name("STATUSES");
+  to.add_option("--expected-status", into.expected_status, "The same for one status")
       ->type_name("NUMBER");
   to.add_option("--retries", into.retries, "Repetitions of a failed check before it is down")
       ->type_name("NUMBER");

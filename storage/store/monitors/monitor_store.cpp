@@ -43,7 +43,7 @@ result<void> validate_creation(const create_monitor& body, const apply_context& 
 
 /// What a patch makes of a monitor, without the traces of the change.
 monitor patched(monitor value, const monitor_patch& patch) {
-  value.spec = patch.applied_to(std::move(value.spec));
+  value.spec = changed(std::move(value.spec), patch);
   // The owner's own choice wins over what a plan did before.
   if (patch.find(&monitor_spec::interval)) value.wanted_interval.reset();
   if (patch.find(&monitor_spec::active)) value.is_paused_by_plan = false;

@@ -147,6 +147,21 @@ const std::map<std::string, std::function<steps()>, std::less<>>& fixed_paths() 
        [] {
          return steps{sending("HTTP/1.0 200 OK\r\n\r\nuntil the end"), closing};
        }},
+      {"/events",
+       [] {
+         return steps{
+             sending("HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\n\r\ndata: 1\n\n"),
+             hanging};
+       }},
+      {"/log",
+       [] {
+         return steps{sending("HTTP/1.1 200 OK\r\nContent-Type: text/plain\r\n\r\na line\n"),
+                      hanging};
+       }},
+      {"/late-body",
+       [] {
+         return steps{sending(head(404, 2)), pausing(50), sending("no")};
+       }},
       {"/loop", [] { return steps{sending(head(302, 0, "Location: /loop\r\n"))}; }},
       {"/redirect-file",
        [] { return steps{sending(head(302, 0, "Location: file:///etc/passwd\r\n"))}; }},
@@ -186,6 +201,14 @@ std::vector<odd_step> odd_response_to(const std::string& request) {
   if (target.starts_with("/status/")) return {sending(head(number_behind(target, "/status/"), 0))};
   if (target.starts_with("/slow/")) {
     return {pausing(number_behind(target, "/slow/")), sending(head(200, 4) + "slow")};
+  }
+  if (target.starts_with("/header?line=")) {
+    return {sending("HTTP/1.1 200 OK\r\n" + percent_decoded(target.substr(13)) + "\r\n\r\nok"),
+            closing};
+  }
+  if (target == "/cookie") {
+    if (request.find("Cookie: seen=1\r\n") != std::string::npos) return {sending(head(200, 0))};
+    return {sending(head(302, 0, "Set-Cookie: seen=1\r\nLocation: /cookie\r\n"))};
   }
   const auto to = target.find("?to=");
   if (target.starts_with("/redirect") && to != std::string::npos) {

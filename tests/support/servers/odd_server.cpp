@@ -55,7 +55,12 @@ struct connection {
   size_t sent = 0;              ///< Bytes of the first step.
   steady::time_point resume{};  ///< End of a pause.
   bool is_over = false;
+  bool was_reset = false;
 };
+
+bool is_reset(int error) {
+  return error == ECONNRESET || error == EPIPE;
+}
 
 void hang_up(connection& peer, bool with_reset) {
   if (with_reset) {
@@ -80,7 +85,10 @@ void advance(connection& peer) {
       const auto count = ::send(peer.fd, step.bytes.data() + peer.sent,
                                 step.bytes.size() - peer.sent, MSG_NOSIGNAL);
       if (count < 0 && errno == EAGAIN) return;
-      if (count < 0) return hang_up(peer, false);
+      if (count < 0) {
+        peer.was_reset = is_reset(errno);
+        return hang_up(peer, false);
+      }
       peer.sent += static_cast<size_t>(count);
       if (peer.sent < step.bytes.size()) continue;
       peer.sent = 0;
@@ -118,11 +126,13 @@ class odd_server::loop {
         if ((watched[index++].revents & (POLLIN | POLLHUP | POLLERR)) != 0) read(peer);
         advance(peer);
       }
-      std::erase_if(peers_, [](const connection& peer) {
+      std::erase_if(peers_, [this](const connection& peer) {
+        if (peer.was_reset) ++owner_.resets_;
         if (peer.is_over) close(peer.fd);
         return peer.is_over;
       });
       if (watched[1].revents != 0) accept_all();
+      owner_.connections_ = peers_.size();
     }
   }
 
@@ -156,8 +166,9 @@ class odd_server::loop {
     std::array<char, 4096> bytes;
     const auto count = recv(peer.fd, bytes.data(), bytes.size(), 0);
     if (count <= 0) {
-      if (count == 0 || errno != EAGAIN) hang_up(peer, false);
-      return;
+      if (count < 0 && errno == EAGAIN) return;
+      peer.was_reset = count < 0 && is_reset(errno);
+      return hang_up(peer, false);
     }
     peer.received.append(bytes.data(), static_cast<size_t>(count));
     const bool is_http = peer.received[0] >= 'A' && peer.received[0] <= 'Z';
@@ -169,6 +180,9 @@ class odd_server::loop {
     const auto head = peer.received.substr(0, end + 4);
     peer.received.erase(0, end + 4);
     peer.steps = odd_response_to(head);
+    if (head.find("Connection: close\r\n") != std::string::npos) {
+      peer.steps.push_back({odd_step::kind::close, {}, {}});
+    }
     ++owner_.requests_;
     const std::lock_guard lock(owner_.mutex_);
     owner_.latest_request_ = head;

@@ -37,9 +37,15 @@ namespace statushive::tests {
 ///   /many-headers        headers without end
 ///   /bad-chunk           broken chunked coding
 ///   /bad-gzip            a body that is no gzip
+///   /header?line=TEXT    200 with that line, percent-decoded, in its head
+///   /cookie              302 to itself, with a cookie, until that comes back: then 200
+///   /events              200, events that go on for ever
+///   /log                 200, lines of text that go on for ever
+///   /late-body           404, the body 50 ms after the head
 ///   anything else        404
 ///
-/// What is no HTTP request, such as a TLS handshake, is answered with 400.
+/// What is no HTTP request, such as a TLS handshake, is answered with 400. The connection is closed
+/// behind an answer if the request asks for that.
 class odd_server {
  public:
   /// Starts to serve.
@@ -61,6 +67,10 @@ class odd_server {
   [[nodiscard]] uint64_t requests() const { return requests_; }
   /// The largest number of connections that were open at one time.
   [[nodiscard]] size_t connections_peak() const { return connections_peak_; }
+  /// Those that are open now.
+  [[nodiscard]] size_t connections() const { return connections_; }
+  /// Connections that their client reset.
+  [[nodiscard]] size_t resets() const { return resets_; }
   /// The head of the latest request, with its line ends.
   [[nodiscard]] std::string latest_request() const;
 
@@ -72,6 +82,8 @@ class odd_server {
   uint16_t port_ = 0;
   std::atomic<uint64_t> requests_{0};
   std::atomic<size_t> connections_peak_{0};
+  std::atomic<size_t> connections_{0};
+  std::atomic<size_t> resets_{0};
   mutable std::mutex mutex_;
   std::string latest_request_;  ///< Guarded by mutex_.
   std::unique_ptr<loop> loop_;

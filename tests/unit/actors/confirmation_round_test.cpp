@@ -117,13 +117,13 @@ BOOST_AUTO_TEST_CASE(questions_and_answers_arrive_as_they_were_sent) {
   checks::check_request request;
   request.url = "https://a-site.example/status?of=all";
   request.method = http_method::head;
-  request.expected_status = 204;
+  request.accepted_statuses = "204,301-302";
   request.timeout = 2500ms;
   const auto asked = decode_check_request(encode(request));
   BOOST_TEST_REQUIRE(asked.has_value());
   BOOST_TEST(asked->url == request.url);
   BOOST_TEST((asked->method == request.method));
-  BOOST_TEST(asked->expected_status == request.expected_status);
+  BOOST_TEST(asked->accepted_statuses == request.accepted_statuses);
   BOOST_TEST((asked->timeout == request.timeout));
 
   checks::check_outcome found;

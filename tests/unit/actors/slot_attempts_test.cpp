@@ -61,6 +61,19 @@ BOOST_AUTO_TEST_CASE(our_own_trouble_is_made_up_for_only_after_a_failure_and_not
   BOOST_TEST(another.current() == 2 + slot_attempts::spoiled_max);
 }
 
+BOOST_AUTO_TEST_CASE(a_failure_is_doubted_once_and_only_if_it_is_the_first) {
+  slot_attempts attempts;
+  BOOST_TEST(attempts.decides(down, news, 0));
+  BOOST_TEST(attempts.doubt());
+  BOOST_TEST(attempts.current() == 2);
+  BOOST_TEST(attempts.decides(down, news, 0));
+  BOOST_TEST(!attempts.doubt());
+  slot_attempts repeated;
+  BOOST_TEST(!repeated.decides(down, news, 1));
+  BOOST_TEST(repeated.decides(down, news, 1));
+  BOOST_TEST(!repeated.doubt());
+}
+
 BOOST_AUTO_TEST_CASE(a_decision_that_proves_worthless_is_made_again_a_few_times) {
   slot_attempts attempts;
   for (int i = 0; i < slot_attempts::spoiled_max; ++i) {

@@ -4,6 +4,8 @@
 
 #include <boost/test/unit_test.hpp>
 
+#include "proto/model/accepted_statuses.hpp"
+
 BOOST_AUTO_TEST_SUITE(monitor_test)
 
 using namespace std::chrono_literals;
@@ -165,6 +167,53 @@ BOOST_AUTO_TEST_CASE(a_patch_changes_only_what_it_names) {
   all[&monitor_spec::incident_severity] = wanted.incident_severity;
   all[&monitor_spec::confirmations] = wanted.confirmations;
   BOOST_TEST((all.applied_to(a_spec()) == wanted));
+}
+
+BOOST_AUTO_TEST_CASE(any_2xx_is_a_success_unless_somebody_chose) {
+  BOOST_TEST(accepted_statuses_of(a_spec()) == "200-299");
+  auto spec = a_spec();
+  spec.expected_status = 404;  // As released versions store it.
+  BOOST_TEST(accepted_statuses_of(spec) == "404");
+}
+
+BOOST_AUTO_TEST_CASE(both_fields_about_statuses_agree_after_a_change) {
+  const auto with = [](const monitor_spec& spec, auto member, auto value) {
+    monitor_patch patch;
+    patch[member] = std::move(value);
+    return changed(spec, patch);
+  };
+  const auto accepted = &monitor_spec::accepted_statuses;
+  const auto expected = &monitor_spec::expected_status;
+  const auto several = with(a_spec(), accepted, std::string("200-299,301"));
+  BOOST_TEST(several.expected_status == 200);
+  BOOST_TEST(accepted_statuses_of(several) == "200-299,301");
+  // Somebody sends back what was shown.
+  BOOST_TEST((with(several, expected, uint16_t{200}) == several));
+  const auto one = with(several, expected, uint16_t{404});
+  BOOST_TEST(accepted_statuses_of(one) == "404");
+  BOOST_TEST(accepted_statuses_of(with(one, expected, uint16_t{200})) == "200-299");
+  BOOST_TEST(with(one, accepted, std::string("301, 200")).expected_status == 301);
+  // Who sends both means the newer one.
+  monitor_patch both;
+  both[accepted] = "500-599";
+  both[expected] = uint16_t{200};
+  BOOST_TEST(accepted_statuses_of(changed(one, both)) == "500-599");
+}
+
+BOOST_AUTO_TEST_CASE(accepted_statuses_are_statuses_and_ranges) {
+  const auto accepted = &monitor_spec::accepted_statuses;
+  for (const auto* const good : {"200", "200-299,301", " 200 - 299 , 404", "100-599"})
+    BOOST_TEST(bad_field(accepted, std::string(good)) == "", good);
+  for (const auto* const bad : {"2xx", "99", "600", "299-200", "200-", "-299", "200 201", ",200",
+                                "200-299-300", "200;201", " ", "99999999999"})
+    BOOST_TEST(bad_field(accepted, std::string(bad)) == "accepted_statuses", bad);
+}
+
+BOOST_AUTO_TEST_CASE(a_range_accepts_its_ends_and_what_is_between) {
+  for (const uint16_t status : {200, 250, 299, 301})
+    BOOST_TEST(accepts("200-299, 301", status), status);
+  for (const uint16_t status : {199, 300, 302, 404})
+    BOOST_TEST(!accepts("200-299, 301", status), status);
 }
 
 BOOST_AUTO_TEST_CASE(retries_are_0_to_10_and_no_further_apart_than_the_checks) {

@@ -1,4 +1,7 @@
+#include <array>
 #include <csignal>
+#include <cstdio>
+#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 
@@ -192,13 +195,68 @@ BOOST_FIXTURE_TEST_CASE(without_authorities_a_check_says_nothing_about_the_targe
   BOOST_TEST(check_certificate(good).reason == internal);
 }
 
+/// A context as a connection has it.
+struct attached {
+  explicit attached(const tls_trust& trust) { BOOST_TEST(trust.attach(context.get(), verdict)); }
+  certificate_verdict verdict;
+  const std::unique_ptr<SSL_CTX, decltype(&SSL_CTX_free)> context{SSL_CTX_new(TLS_client_method()),
+                                                                  &SSL_CTX_free};
+};
+
+BOOST_FIXTURE_TEST_CASE(a_connection_agrees_to_what_browsers_do, trusted_world) {
+  const attached with(tls_trust(directory / "ca.pem"));
+  BOOST_TEST((SSL_CTX_get_options(with.context.get()) & SSL_OP_LEGACY_SERVER_CONNECT) != 0U);
+  const auto* const offered = SSL_CTX_get_ciphers(with.context.get());
+  BOOST_TEST(sk_SSL_CIPHER_num(offered) > 10);
+  for (int i = 0; i < sk_SSL_CIPHER_num(offered); ++i) {
+    const auto* const one = sk_SSL_CIPHER_value(offered, i);
+    BOOST_TEST(SSL_CIPHER_get_kx_nid(one) != NID_kx_dhe, SSL_CIPHER_get_name(one));
+  }
+}
+
+BOOST_FIXTURE_TEST_CASE(a_new_authority_counts_from_the_next_check_on, trusted_world) {
+  const identity another({.name = "Another Root", .is_authority = true});
+  const std::string file = directory / "trusted.pem";
+  another.save(file);
+  tls_trust trust(file);
+  event_loop loop;
+  transfer_set transfers(loop, trust, 1 << 20);
+  tls_server::options how;
+  how.who = &good;
+  const tls_server server(how);
+  const auto policy = tests::policy_allowing({"127.0.0.1"});
+  const auto status = [&] {
+    return tests::run_all(loop, transfers, {tests::spec_for(server.url(), policy)})[0].status;
+  };
+  BOOST_TEST(status() == 0);
+  root.save(file);
+  trust.refresh();
+  BOOST_TEST(status() == 200);
+  another.save(file);
+  trust.refresh();
+  BOOST_TEST(status() == 0);
+}
+
+BOOST_FIXTURE_TEST_CASE(authorities_may_be_in_a_directory_that_the_environment_names,
+                        trusted_world) {
+  const auto hashed = std::filesystem::path(directory / "hashed");
+  std::filesystem::create_directory(hashed);
+  std::array<char, 16> name{};
+  std::snprintf(name.data(), name.size(), "%08lx.0", X509_subject_name_hash(root.certificate()));
+  root.save(hashed / name.data());
+  const char* const before = std::getenv("SSL_CERT_DIR");
+  const std::string kept = before != nullptr ? before : "";
+  BOOST_REQUIRE(setenv("SSL_CERT_DIR", hashed.c_str(), 1) == 0);
+  settings.ca_file.clear();
+  const auto outcome = check_certificate(good);
+  before != nullptr ? setenv("SSL_CERT_DIR", kept.c_str(), 1) : unsetenv("SSL_CERT_DIR");
+  BOOST_TEST(outcome.result == check_result::up, outcome.message);
+}
+
 BOOST_FIXTURE_TEST_CASE(changed_authorities_are_read_again, trusted_world) {
   const auto known = [](const tls_trust& trust) {
-    const std::unique_ptr<SSL_CTX, decltype(&SSL_CTX_free)> context(
-        SSL_CTX_new(TLS_client_method()), &SSL_CTX_free);
-    certificate_verdict verdict;
-    BOOST_TEST(trust.attach(context.get(), verdict));
-    return sk_X509_OBJECT_num(X509_STORE_get0_objects(SSL_CTX_get_cert_store(context.get())));
+    const attached with(trust);
+    return sk_X509_OBJECT_num(X509_STORE_get0_objects(SSL_CTX_get_cert_store(with.context.get())));
   };
   const std::string file = directory / "later.pem";
   tls_trust trust(file);

@@ -44,6 +44,46 @@ void check_exact_timeout(const check_outcome& outcome, std::chrono::milliseconds
   BOOST_TEST(total.count() <= timeout.count() + 250);
 }
 
+checks::transfer_spec spec_for(const std::string& url, const address_policy& policy) {
+  const auto target = parse_url(url).value();
+  checks::transfer_spec wanted;
+  wanted.url = url;
+  wanted.accepted_statuses = default_accepted_statuses;
+  wanted.is_tls = target.is_tls;
+  wanted.port = target.port;
+  wanted.addresses = {*ip_address::parse("127.0.0.1")};
+  wanted.time_left = wanted.time_to_connect = std::chrono::seconds(20);
+  wanted.policy = &policy;
+  return wanted;
+}
+
+std::vector<checks::transfer_facts> run_all(checks::event_loop& loop,
+                                            checks::transfer_set& transfers,
+                                            const std::vector<checks::transfer_spec>& wanted) {
+  struct listener final : checks::transfer::client {
+    std::optional<checks::transfer_facts> facts;
+    void on_transfer_end(checks::transfer_facts found) override { facts = std::move(found); }
+  };
+  std::vector<listener> owners(wanted.size());
+  for (size_t i = 0; i < wanted.size(); ++i) {
+    BOOST_REQUIRE(transfers.start(wanted[i], owners[i]) != nullptr);
+  }
+  const auto is_over = [&] {
+    return std::ranges::all_of(owners, [](const auto& each) { return each.facts.has_value(); });
+  };
+  const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(20);
+  while (!is_over() && std::chrono::steady_clock::now() < end) {
+    transfers.on_time(std::chrono::steady_clock::now());
+    transfers.report_ended();
+    if (!is_over()) loop.turn(std::min(transfers.next_deadline().value_or(end), end));
+  }
+  BOOST_REQUIRE(is_over());
+  std::vector<checks::transfer_facts> facts;
+  for (auto& each : owners)
+    facts.push_back(std::move(*each.facts));
+  return facts;
+}
+
 running_engine::running_engine(const check_engine::options& settings,
                                const std::vector<std::string>& allowed)
     : engine_(check_engine::start(

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "actors/checks/check_engine.hpp"
+#include "actors/checks/transfer_set.hpp"
 
 namespace statushive {
 
@@ -29,6 +30,14 @@ namespace tests {
 
 /// The check ended at its time-out, give or take a machine that is busy with other things.
 void check_exact_timeout(const checks::check_outcome& outcome, std::chrono::milliseconds timeout);
+
+/// A request for an address of 127.0.0.1, with time enough. `policy` outlives it.
+[[nodiscard]] checks::transfer_spec spec_for(const std::string& url, const address_policy& policy);
+
+/// Starts all at once; their ends, in the same order.
+[[nodiscard]] std::vector<checks::transfer_facts> run_all(
+    checks::event_loop& loop, checks::transfer_set& transfers,
+    const std::vector<checks::transfer_spec>& wanted);
 
 /// A check engine whose outcomes are collected.
 class running_engine {

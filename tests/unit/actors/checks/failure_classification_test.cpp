@@ -25,7 +25,7 @@ failure_context example() {
   context.host = "example.com";
   context.port = 8443;
   context.timeout = std::chrono::milliseconds(1500);
-  context.expected_status = 200;
+  context.accepted_statuses = "200";
   context.now_seconds = 1'000'000'000;
   return context;
 }
@@ -265,7 +265,7 @@ BOOST_DATA_TEST_CASE(a_response_that_fails_has_its_reason, data::make(http_table
 BOOST_AUTO_TEST_CASE(the_expected_status_is_no_failure) {
   auto context = example();
   BOOST_TEST(!classify_transfer(with_status(200), context));
-  context.expected_status = 404;
+  context.accepted_statuses = "301,400-404";
   BOOST_TEST(!classify_transfer(with_status(404), context));
   BOOST_TEST(classify_transfer(with_status(200), context).has_value());
 }

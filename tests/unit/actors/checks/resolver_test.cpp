@@ -1,9 +1,10 @@
 #include "actors/checks/resolver.hpp"
 
-#include <cstdlib>
 #include <fstream>
 
 #include <boost/test/unit_test.hpp>
+#include <netinet/in.h>
+#include <sys/socket.h>
 
 #include "engine_fixture.hpp"
 #include "tests/support/servers/dns_server.hpp"
@@ -245,15 +246,117 @@ BOOST_AUTO_TEST_CASE(localhost_is_known_without_a_server) {
   BOOST_TEST(server.questions() == 0U);
 }
 
-BOOST_AUTO_TEST_CASE(a_name_is_never_completed_with_a_search_domain) {
-  BOOST_REQUIRE(setenv("LOCALDOMAIN", "search.test", 1) == 0);
+/// A resolv.conf that says where short names are looked for.
+struct searching {
+  explicit searching(const std::string& lines) {
+    std::ofstream(directory / "resolv.conf") << lines;
+    settings.servers = server.address();
+    settings.resolv_conf = directory / "resolv.conf";
+  }
+  const tests::temporary_directory directory;
   dns_server server;
-  server.add("www.search.test", {"192.0.2.1"});
-  server.add("www.other.search.test", {"192.0.2.1"});
-  resolution with(server.address());
-  unsetenv("LOCALDOMAIN");
-  BOOST_TEST((with.error_for("www") == lookup_error::nxdomain));
-  BOOST_TEST((with.error_for("www.other") == lookup_error::nxdomain));
+  dns_client::options settings;
+};
+
+BOOST_AUTO_TEST_CASE(a_short_name_is_looked_for_in_the_search_domains) {
+  searching in("search first.test second.test\n");
+  in.server.add("nas.second.test", {"192.0.2.1"});
+  in.server.add("both.first.test", {"192.0.2.2"});
+  in.server.add("both.second.test", {"192.0.2.3", "2001:db8::3"});
+  in.server.add("plain", {"192.0.2.4"});
+  resolution with(in.settings);
+  BOOST_TEST(with.resolve("nas").addresses() == "192.0.2.1");
+  BOOST_TEST(with.resolve("both").addresses() == "192.0.2.2");  // Not of two names at once.
+  BOOST_TEST(with.resolve("plain").addresses() == "192.0.2.4");
+  BOOST_TEST((with.error_for("missing") == lookup_error::nxdomain));
+}
+
+BOOST_AUTO_TEST_CASE(a_name_with_dots_enough_is_never_completed) {
+  searching in("search first.test\n");
+  in.server.add("www.gone.example.first.test", {"192.0.2.1"});
+  resolution with(in.settings);
+  BOOST_TEST((with.error_for("www.gone.example") == lookup_error::nxdomain));
+  BOOST_TEST(in.server.questions() == 2U);
+}
+
+BOOST_AUTO_TEST_CASE(how_many_dots_are_enough_may_be_chosen) {
+  searching in("search svc.test\noptions ndots:2\n");
+  in.server.add("db.prod.svc.test", {"192.0.2.1"});
+  in.server.add("example.org", {"192.0.2.2"});
+  resolution with(in.settings);
+  BOOST_TEST(with.resolve("db.prod").addresses() == "192.0.2.1");
+  BOOST_TEST(with.resolve("example.org").addresses() == "192.0.2.2");
+}
+
+BOOST_AUTO_TEST_CASE(a_search_in_the_root_is_none) {
+  searching in("search .\n");  // As systemd-resolved writes it.
+  in.server.add("nas", {"192.0.2.1"});
+  resolution with(in.settings);
+  BOOST_TEST(with.resolve("nas").addresses() == "192.0.2.1");
+}
+
+BOOST_AUTO_TEST_CASE(a_name_server_may_have_a_zone) {
+  const tests::temporary_directory directory;
+  const auto path = directory / "resolv.conf";
+  std::ofstream(path) << "# nameserver fe80::9%lo\nnameserver 127.0.0.1\n"
+                         "nameserver fe80::1%lo\nnameserver fe80::2%missing\n"
+                         "nameserver\tfe80::3%1\nnameserver ::1\n";
+  const auto found = servers_with_zone(path);
+  BOOST_REQUIRE(found.size() == 2U);
+  for (const auto& one : found)
+    BOOST_TEST(one.sin6_scope_id == 1U);
+  BOOST_TEST(found[1].sin6_addr.s6_addr[15] == 3);
+  BOOST_TEST(servers_with_zone(directory / "missing").empty());
+}
+
+BOOST_AUTO_TEST_CASE(a_search_that_meets_a_failure_does_not_go_on) {
+  searching in("search broken.test sound.test\n");
+  in.server.set_behaviour("nas.broken.test", dns_server::behaviour::servfail);
+  in.server.add("nas.sound.test", {"192.0.2.1"});
+  resolution with(in.settings);
+  BOOST_TEST((with.error_for("nas") == lookup_error::servfail));
+}
+
+/// This process's sockets that are connected to that port.
+std::vector<int> sockets_to(uint16_t port) {
+  std::vector<int> found;
+  for (int fd = 3; fd < 1024; ++fd) {
+    sockaddr_in peer{};
+    socklen_t length = sizeof peer;
+    if (getpeername(fd, reinterpret_cast<sockaddr*>(&peer), &length) == 0 &&
+        peer.sin_port == htons(port)) {
+      found.push_back(fd);
+    }
+  }
+  return found;
+}
+
+BOOST_AUTO_TEST_CASE(sockets_that_cannot_send_any_more_are_replaced) {
+  dns_server server;
+  server.add("one.test", {"192.0.2.1"});
+  server.add("two.test", {"192.0.2.2"});
+  auto settings = resolution::with(server.address());
+  settings.reload_check_interval = milliseconds(0);
+  resolution with(settings);
+  BOOST_TEST(with.resolve("one.test").addresses() == "192.0.2.1");
+  const auto sockets = sockets_to(server.port());
+  BOOST_TEST(!sockets.empty());
+  const sockaddr nowhere{AF_UNSPEC, {}};
+  for (const int fd : sockets)
+    BOOST_TEST(connect(fd, &nowhere, sizeof nowhere) == 0);
+  BOOST_TEST((with.error_for("two.test") == lookup_error::failed));  // So the client learns of it.
+  BOOST_TEST(with.resolve("two.test").addresses() == "192.0.2.2");
+}
+
+BOOST_AUTO_TEST_CASE(sockets_are_replaced_once_in_a_while) {
+  dns_server server;
+  auto settings = resolution::with(server.address());
+  settings.reload_check_interval = settings.renewal_interval = milliseconds(0);
+  resolution with(settings);
+  (void)with.resolve("one.test");
+  const auto first = sockets_to(server.port());
+  (void)with.resolve("two.test");
+  BOOST_TEST((sockets_to(server.port()) != first));
 }
 
 BOOST_AUTO_TEST_CASE(a_changed_resolv_conf_is_read_again) {

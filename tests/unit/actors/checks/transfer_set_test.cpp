@@ -1,7 +1,5 @@
 #include "actors/checks/transfer_set.hpp"
 
-#include <algorithm>
-
 #include <boost/test/unit_test.hpp>
 
 #include "engine_fixture.hpp"
@@ -19,37 +17,16 @@ struct listener final : transfer::client {
 };
 
 struct requests {
-  transfer_spec spec(std::vector<std::string> addresses = {"127.0.0.1"}) {
-    transfer_spec wanted;
-    wanted.url = server.url("/ok");
-    wanted.port = server.port();
+  transfer_spec spec(const std::vector<std::string>& addresses = {"127.0.0.1"}) {
+    auto wanted = tests::spec_for(server.url("/ok"), policy);
+    wanted.addresses.clear();
     for (const auto& address : addresses)
       wanted.addresses.push_back(*ip_address::parse(address));
-    wanted.time_left = wanted.time_to_connect = std::chrono::seconds(20);
-    wanted.policy = &policy;
     return wanted;
   }
 
-  /// Starts all at once; their ends, in the same order.
   std::vector<transfer_facts> run_all(const std::vector<transfer_spec>& wanted) {
-    std::vector<listener> owners(wanted.size());
-    for (size_t i = 0; i < wanted.size(); ++i) {
-      BOOST_REQUIRE(transfers.start(wanted[i], owners[i]) != nullptr);
-    }
-    const auto is_over = [&] {
-      return std::ranges::all_of(owners, [](const auto& each) { return each.facts.has_value(); });
-    };
-    const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(20);
-    while (!is_over() && std::chrono::steady_clock::now() < end) {
-      transfers.on_time(std::chrono::steady_clock::now());
-      transfers.report_ended();
-      if (!is_over()) loop.turn(std::min(transfers.next_deadline().value_or(end), end));
-    }
-    BOOST_REQUIRE(is_over());
-    std::vector<transfer_facts> facts;
-    for (auto& each : owners)
-      facts.push_back(std::move(*each.facts));
-    return facts;
+    return tests::run_all(loop, transfers, wanted);
   }
   transfer_facts run(const transfer_spec& wanted) { return run_all({wanted})[0]; }
 

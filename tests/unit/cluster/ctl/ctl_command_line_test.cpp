@@ -14,7 +14,7 @@ using tests::ctl_token_fixture;
 constexpr auto monitor_json =
     R"({"id":"0190a5b2-0000-7000-8000-000000000001","name":"Shop",)"
     R"("type":"http","url":"https://example.com/","method":"GET",)"
-    R"("interval_seconds":250,"timeout_ms":2500,"expected_status":200,)"
+    R"("interval_seconds":250,"timeout_ms":2500,"accepted_statuses":"200-299",)"
     R"("retries":2,"retry_interval_seconds":20,"confirm":1,"opens_incidents":true,"tags":["shop","eu"],)"
     R"("incident_severity":"major","active":true,"last_status":"up",)"
     R"("last_checked_at":"2026-11-23T08:30:00.000Z","last_response_ms":234,)"
@@ -212,7 +212,7 @@ BOOST_AUTO_TEST_CASE(a_monitor_is_shown_with_its_statistics) {
              "method            GET\n"
              "interval          4m10s\n"
              "timeout           2s500ms\n"
-             "expected status   200\n"
+             "expected status   200-299\n"
              "retries           2, after 20s\n"
              "confirmations     1\n"
              "incidents         major\n"

@@ -63,6 +63,9 @@ BOOST_AUTO_TEST_CASE(a_monitor_is_changed_where_something_was_said) {
              R"(PUT /api/monitors/m1 {"name":"Shop","url":"https://example.com/","method":"HEAD",)"
              R"("interval_seconds":60,"timeout_ms":2500,"expected_status":204})");
   answer(200, monitor("m1", checked));
+  BOOST_TEST(run("monitor update m1 --accepted-statuses 200-299,301") == 0);
+  BOOST_TEST(latest_request() == R"(PUT /api/monitors/m1 {"accepted_statuses":"200-299,301"})");
+  answer(200, monitor("m1", checked));
   BOOST_TEST(run("monitor update m1 --incidents none") == 0);
   BOOST_TEST(latest_request() == R"(PUT /api/monitors/m1 {"opens_incidents":false})");
   answer(200, monitor("m1", checked));

@@ -33,6 +33,7 @@ BOOST_AUTO_TEST_CASE(a_new_monitor_has_what_the_body_says) {
                             .interval = std::chrono::seconds(300),
                             .timeout = std::chrono::milliseconds(5000),
                             .expected_status = 204,
+                            .accepted_statuses = {},
                             .active = false,
                             .retries = 2,
                             .retry_interval = std::chrono::seconds(20),
@@ -53,6 +54,14 @@ BOOST_AUTO_TEST_CASE(a_new_monitor_has_the_defaults_where_the_body_says_nothing)
   BOOST_TEST(!monitors.draft.has_interval);
 }
 
+BOOST_AUTO_TEST_CASE(several_statuses_may_be_accepted) {
+  monitors.change_answer = sample_monitor();
+  post_to("/api/monitors",
+          R"({"name":"n","url":"https://example.com","accepted_statuses":"301,200-299"})");
+  BOOST_TEST(monitors.draft.spec.accepted_statuses == "301,200-299");
+  BOOST_TEST(monitors.draft.spec.expected_status == 301);
+}
+
 BOOST_AUTO_TEST_CASE(a_bad_field_is_refused_by_name_in_both_creation_and_change) {
   const std::map<std::string, std::string> cases = {
       {R"("interval_secnds":60)", "interval_secnds"},
@@ -64,6 +73,8 @@ BOOST_AUTO_TEST_CASE(a_bad_field_is_refused_by_name_in_both_creation_and_change)
       {R"("timeout_ms":60001)", "timeout_ms"},
       {R"("expected_status":99)", "expected_status"},
       {R"("expected_status":600)", "expected_status"},
+      {R"("accepted_statuses":"")", "accepted_statuses"},
+      {R"("accepted_statuses":200)", "accepted_statuses"},
       {R"("retries":-1)", "retries"},
       {R"("retries":11)", "retries"},
       {R"("retry_interval_seconds":0)", "retry_interval_seconds"},
