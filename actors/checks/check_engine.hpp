@@ -23,6 +23,7 @@ struct check_request {
   http_method method = http_method::get;
   std::string accepted_statuses{default_accepted_statuses};
   std::chrono::milliseconds timeout{10000};  ///< For everything, from submission to the last byte.
+  bool looks_up_anew = false;  ///< What is still known of the host's name does not count.
 };
 
 struct check_outcome {
@@ -35,6 +36,9 @@ struct check_outcome {
   std::string message;                  ///< One sentence about the failure; empty when up.
   /// From submission to the start: time in the engine's own queue.
   std::chrono::milliseconds queue_time{};
+  /// To which the first request went, IPv4 if there was a choice; none if it did not come to that.
+  std::optional<ip_address> address;
+  bool is_looked_up = false;  ///< A DNS server knew the name, now or lately.
 };
 
 /// Runs checks in event-loop threads of its own: libcurl's multi_socket interface over epoll, names
@@ -43,13 +47,12 @@ struct check_outcome {
 /// time-out, and says why it failed. Thread-safe.
 ///
 /// - Up is a response with an accepted status whose body was read as far as it is of use. A
-/// redirect
-///   is followed unless its status is accepted.
-/// - A refused address is `blocked_address` on any hop; any other redirect that is not followed
-///   (scheme, credentials, no URL) is `redirect_blocked`.
-/// - What is wrong with this server is no_data: no descriptors or memory, or a queue in which the
-///   check lost more than a tenth of its time (`overloaded`), no certificate authorities
-///   (`internal`), no route to the target or a DNS server (`network_unreachable`).
+///   redirect is followed unless its status is accepted.
+/// - A redirect that is not followed (scheme, credentials, no URL) is `redirect_blocked`.
+/// - What is wrong with this server is no_data: an address that its rules forbid, on any hop
+///   (`blocked_address`), no descriptors or memory, or a queue in which the check lost more than a
+///   tenth of its time (`overloaded`), no certificate authorities (`internal`), no route to the
+///   target or a DNS server (`network_unreachable`).
 class check_engine {
  public:
   struct options {

@@ -64,7 +64,7 @@ void http_check::begin_hop() {
   }
   if (plan_.target->literal) return reach({*plan_.target->literal});
   phase_ = phase::resolving;
-  around_.names.resolve(plan_.target->host, *this);
+  around_.names.resolve(plan_.target->host, *this, plan_.request.looks_up_anew);
 }
 
 void http_check::on_resolved(const lookup_answer& answer) {
@@ -72,6 +72,7 @@ void http_check::on_resolved(const lookup_answer& answer) {
   if (answer.error != lookup_error::none) {
     return fail(classify_lookup(answer.error, answer.detail, context()));
   }
+  is_looked_up_ |= !answer.is_local;
   reach(answer.addresses);
 }
 
@@ -111,6 +112,7 @@ void http_check::request() {
   spec.is_tls = plan_.target->is_tls;
   spec.port = plan_.target->port;
   spec.addresses = next_addresses();
+  if (!first_address_) first_address_ = spec.addresses.back();
   spec.time_left =
       std::max(whole_ms(plan_.deadline - std::chrono::steady_clock::now()), milliseconds(1));
   // An address that does not answer must leave time for the others.
@@ -235,6 +237,8 @@ void http_check::finish(failure_reason reason, std::string message, uint16_t sta
   if (status != 0) outcome.status_code = status;
   outcome.message = std::move(message);
   outcome.queue_time = whole_ms(started_ - plan_.submitted);
+  outcome.address = first_address_;
+  outcome.is_looked_up = is_looked_up_;
   around_.recipient.on_check_end(*this, std::move(outcome));
 }
 

@@ -82,6 +82,8 @@ class http_check final : resolver::waiter, transfer::client {
   std::vector<ip_address> untried_;         ///< Permitted addresses of the current hop.
   std::optional<failure> address_failure_;  ///< Of an address of the current hop: its first.
   transfer* transfer_ = nullptr;            ///< While transferring.
+  std::optional<ip_address> first_address_;
+  bool is_looked_up_ = false;
 };
 
 /// What a check says whose last address failed, and perhaps an earlier one. An address without a

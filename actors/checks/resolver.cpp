@@ -52,8 +52,8 @@ merged merge(const std::array<std::optional<family_answer>, 2>& families_found) 
 resolver::resolver(event_loop& loop, dns_client::options settings, limits bounds)
     : bounds_(bounds), servers_(loop, std::move(settings)) {}
 
-void resolver::resolve(const std::string& host, waiter& asker) {
-  if (const auto* const answer = find_cached(host)) {
+void resolver::resolve(const std::string& host, waiter& asker, bool anew) {
+  if (const auto* const answer = anew ? nullptr : find_cached(host)) {
     const auto copy = *answer;  // The waiter may resolve another name, and that may drop this one.
     return asker.on_resolved(copy);
   }
@@ -66,7 +66,8 @@ void resolver::resolve(const std::string& host, waiter& asker) {
 
 void resolver::begin(const std::string& host, waiter& asker) {
   if (auto local = servers_.find_in_hosts_file(host); !local.addresses.empty()) {
-    const auto found = merge({std::move(local), family_answer{}});
+    auto found = merge({std::move(local), family_answer{}});
+    found.answer.is_local = true;
     keep(host, found.answer, found.ttl);
     return asker.on_resolved(found.answer);
   }

@@ -18,6 +18,7 @@ struct lookup_answer {
   std::vector<ip_address> addresses;
   lookup_error error = lookup_error::none;
   std::string detail;
+  bool is_local = false;  ///< From the hosts file.
 };
 
 /// From names to addresses: the hosts file, then A and AAAA at once, of one full name after another
@@ -46,8 +47,8 @@ class resolver {
 
   resolver(event_loop& loop, dns_client::options settings, limits bounds);
 
-  /// Answers once, perhaps before it returns.
-  void resolve(const std::string& host, waiter& asker);
+  /// Answers once, perhaps before it returns. `anew`: not with what is known already.
+  void resolve(const std::string& host, waiter& asker, bool anew = false);
   void forget(const std::string& host, waiter& asker);
 
   /// When on_time() must be called at the latest.

@@ -33,7 +33,8 @@ namespace statushive::actors {
 namespace {
 
 using confirmer_impl =
-    confirmer_actor::extend<caf::reacts_to<witness_heard>, caf::reacts_to<lease_is_telling>>;
+    confirmer_actor::extend<caf::reacts_to<witness_heard>, caf::reacts_to<lease_is_telling>,
+                            caf::reacts_to<looked_around>>;
 
 /// An answer that is so late was read by a node that stood still.
 constexpr std::chrono::seconds answer_delay_max{1};
@@ -45,12 +46,14 @@ struct confirmer_state {
   struct open_round {
     confirmation_client_actor client;
     uint32_t token = 0;
-    checks::check_request request;
+    failed_check failed;
     confirmation_round votes;
     steady_time begun;
     bool was_counted_on = true;  ///< When the check had failed.
+    /// Unless it is this node that cannot see, for which the checker is looking.
+    std::optional<failure_verdict> verdict;
 
-    [[nodiscard]] steady_time ends_at() const { return begun + 2 * request.timeout; }
+    [[nodiscard]] steady_time ends_at() const { return begun + 2 * failed.request.timeout; }
   };
 
   confirmer_impl::pointer self = nullptr;
@@ -61,6 +64,7 @@ struct confirmer_state {
   void confirm(confirm_failure& failure);
   void on_heard(witness_heard& heard);
   void on_lease(uint64_t id);
+  void on_looked(const looked_around& around);
 
  private:
   [[nodiscard]] bool is_counted_on() const {
@@ -68,26 +72,32 @@ struct confirmer_state {
   }
   void advance(uint64_t id);
   void ask(uint64_t id, open_round& round, node_id witness);
+  void look(uint64_t id, testimony of_others);
+  void judge(uint64_t id, failure_verdict verdict);
   void finish(uint64_t id, failure_verdict verdict);
   void answer(const confirmation_client_actor& client, failure_judged judged);
 };
 
 void confirmer_state::confirm(confirm_failure& failure) {
-  const auto members = environment.others->members();
-  if (members.size() == 1 && members[0].id == environment.self) {
-    return answer(failure.client, {failure.token, failure_verdict::unconfirmed, {}, {}});
-  }
   if (rounds.size() >= environment.open_max) {
     return answer(failure.client, {failure.token, failure_verdict::own_trouble, {}, {}});
   }
+  const bool asks_others = environment.others != nullptr && failure.confirmations > 0;
+  const auto members = asks_others ? environment.others->members()
+                                   : std::vector<cluster::placement_node>();
+  const bool is_alone =
+      !asks_others || (members.size() == 1 && members[0].id == environment.self);
   confirmation_round votes(witnesses_for(failure.subject, environment.self, members),
                            failure.confirmations);
   const auto id = ++last_round;
-  rounds.emplace(id,
-                 open_round{std::move(failure.client), failure.token, std::move(failure.request),
-                            std::move(votes), self->clock().now(), is_counted_on()});
+  rounds.emplace(id, open_round{std::move(failure.client), failure.token,
+                                std::move(failure.failed), std::move(votes), self->clock().now(),
+                                is_counted_on(), std::nullopt});
   environment.counters->confirmations_pending.store(rounds.size(), std::memory_order_relaxed);
-  advance(id);
+  if (!is_alone) return advance(id);
+  rounds.at(id).verdict = failure.confirmations > 0 ? failure_verdict::unconfirmed
+                                                    : failure_verdict::confirmed;
+  look(id, testimony::none);
 }
 
 void confirmer_state::advance(uint64_t id) {
@@ -96,9 +106,8 @@ void confirmer_state::advance(uint64_t id) {
     ask(id, round, *witness);
   switch (round.votes.standing()) {
     case confirmation_round::outcome::open: return;
-    case confirmation_round::outcome::confirmed: return finish(id, failure_verdict::confirmed);
-    case confirmation_round::outcome::contradicted:
-      return finish(id, failure_verdict::contradicted);
+    case confirmation_round::outcome::confirmed: return judge(id, failure_verdict::confirmed);
+    case confirmation_round::outcome::contradicted: return judge(id, failure_verdict::contradicted);
     case confirmation_round::outcome::undecided: break;
   }
   // One that is held this much later was renewed after the check had failed.
@@ -111,7 +120,7 @@ void confirmer_state::ask(uint64_t id, open_round& round, node_id witness) {
   const auto patience =
       std::chrono::floor<std::chrono::milliseconds>(round.ends_at() - self->clock().now());
   if (patience <= std::chrono::milliseconds::zero()) return round.votes.reported(witness, {});
-  environment.others->ask(witness, round.request, patience,
+  environment.others->ask(witness, round.failed.request, patience,
                           [me = caf::actor_cast<confirmer_impl>(self), id,
                            witness](std::optional<checks::check_outcome> found) {
                             caf::anon_send(me, witness_heard{id, witness, std::move(found)});
@@ -120,7 +129,7 @@ void confirmer_state::ask(uint64_t id, open_round& round, node_id witness) {
 
 void confirmer_state::on_heard(witness_heard& heard) {
   const auto found = rounds.find(heard.round);
-  if (found == rounds.end()) return;  // The others were enough.
+  if (found == rounds.end() || found->second.verdict) return;  // The others were enough.
   auto& round = found->second;
   if (self->clock().now() > round.ends_at() + answer_delay_max) heard.found.reset();
   round.votes.reported(heard.witness, std::move(heard.found));
@@ -129,7 +138,31 @@ void confirmer_state::on_heard(witness_heard& heard) {
 
 void confirmer_state::on_lease(uint64_t id) {
   const bool was_connected = rounds.at(id).was_counted_on && is_counted_on();
-  finish(id, was_connected ? failure_verdict::unconfirmed : failure_verdict::own_trouble);
+  judge(id, was_connected ? failure_verdict::unconfirmed : failure_verdict::own_trouble);
+}
+
+void confirmer_state::look(uint64_t id, testimony of_others) {
+  self->send(environment.checker, look_around{caf::actor_cast<look_client_actor>(self), id,
+                                              rounds.at(id).failed, of_others});
+}
+
+/// What others say of a failure also tells whether this node sees.
+void confirmer_state::judge(uint64_t id, failure_verdict verdict) {
+  if (verdict == failure_verdict::own_trouble) return finish(id, verdict);
+  rounds.at(id).verdict = verdict;
+  switch (verdict) {
+    case failure_verdict::confirmed: return look(id, testimony::shared);
+    case failure_verdict::contradicted:
+      look(id, testimony::contradicted);
+      return finish(id, verdict);
+    default: return look(id, testimony::none);
+  }
+}
+
+void confirmer_state::on_looked(const looked_around& around) {
+  const auto found = rounds.find(around.token);
+  if (found == rounds.end()) return;  // Contradicted.
+  finish(around.token, around.is_ours ? failure_verdict::own_trouble : *found->second.verdict);
 }
 
 void confirmer_state::finish(uint64_t id, failure_verdict verdict) {
@@ -165,6 +198,7 @@ confirmer_impl::behavior_type confirmer(confirmer_impl::stateful_pointer<confirm
       [self](confirm_failure& failure) { self->state.confirm(failure); },
       [self](witness_heard& heard) { self->state.on_heard(heard); },
       [self](const lease_is_telling& now) { self->state.on_lease(now.round); },
+      [self](const looked_around& around) { self->state.on_looked(around); },
   };
 }
 

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -23,6 +24,7 @@
 #include "actors/gateway/status_page_gateway.hpp"
 #include "actors/gateway/storage_gateway.hpp"
 #include "actors/gateway/user_gateway.hpp"
+#include "cluster/control/node_trouble.hpp"
 #include "cluster/link/link.hpp"
 #include "proto/vocabulary/figures.hpp"
 #include "proto/vocabulary/random.hpp"
@@ -68,6 +70,8 @@ class gateways {
     cluster::questions* peers;
     /// link::peers
     std::function<std::vector<cluster::link::peer_statistics>()> links;
+    /// steward::troubles
+    std::function<std::map<node_id, cluster::node_troubles>()> troubles;
     storage::heartbeat_keeper& keeper;
     pages_in_use& pages;
     const storage::disk_space& space;

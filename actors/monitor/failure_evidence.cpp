@@ -24,12 +24,12 @@ std::vector<heartbeat> seen_by(const std::vector<witness_report>& reports,
   return seen;
 }
 
-heartbeat degraded(heartbeat failed, const std::vector<heartbeat>& witnesses,
-                   const std::vector<std::string>& reached_from) {
-  const auto found = std::find_if(witnesses.begin(), witnesses.end(), [](const auto& beat) {
-    return beat.result != check_result::down;
-  });
+heartbeat seen_elsewhere(heartbeat failed, const std::vector<heartbeat>& witnesses,
+                         const std::vector<std::string>& reached_from) {
+  const auto is_reached = [](const auto& beat) { return beat.result != check_result::down; };
+  const auto found = std::ranges::find_if(witnesses, is_reached);
   assert(found != witnesses.end());
+  if (std::ranges::all_of(witnesses, is_reached)) return *found;
   failed.result = check_result::degraded;
   failed.response_time = found->response_time;
   failed.status_code = found->status_code;

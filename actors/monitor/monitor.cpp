@@ -44,6 +44,7 @@ void monitor_actor_state::set_spec(monitor_spec changed) {
 
 void monitor_actor_state::record(heartbeat beat, timestamp at, std::vector<heartbeat> witnesses) {
   count(beat);
+  report_forbidden(beat.reason == failure_reason::blocked_address);
   storage::cut_to_recordable(beat);
   const auto verdict = transitions->decide(beat, at, std::move(witnesses));
   self->send(place.shard, record_heartbeat{std::move(beat), verdict.token});
@@ -68,6 +69,12 @@ void monitor_actor_state::report_state() {
   if (reported_state) node_counters::subtract(gauge[*reported_state]);
   node_counters::add(gauge[state]);
   reported_state = state;
+}
+
+void monitor_actor_state::report_forbidden(bool is_now) {
+  if (std::exchange(is_forbidden, is_now) == is_now) return;
+  auto& gauge = environment->counters->monitors_forbidden;
+  is_now ? node_counters::add(gauge) : node_counters::subtract(gauge);
 }
 
 void monitor_actor_state::on_recorded(const heartbeat_recorded& answer) {
@@ -125,6 +132,7 @@ void monitor_actor_state::on_revised(monitor& value) {
   report_state();
   if (is_retargeted || is_paused) {
     drop_check();
+    report_forbidden(false);
     should_withdraw |= transitions->discard();
   }
   if (should_withdraw) withdraw();
@@ -156,6 +164,7 @@ void monitor_actor_state::stop() {
   self->send(place.wheel, disarm_alarm{self->id()});
   if (transitions->has_proposal()) withdraw();
   if (reported_state) node_counters::subtract(environment->counters->monitors_in[*reported_state]);
+  report_forbidden(false);
   self->quit();
 }
 

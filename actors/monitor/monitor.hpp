@@ -22,7 +22,7 @@ struct monitor_environment {
   const heartbeat_journal* journal = nullptr;
   checker_actor checker;
   transition_proposer_actor proposer;
-  confirmer_actor confirmer;  ///< Null on a node without others.
+  confirmer_actor confirmer;
 };
 
 /// Where one monitor runs.
@@ -45,10 +45,10 @@ enum class first_check : uint8_t {
 /// or before a pause, says nothing about the present spec: it is dropped, and the present one is
 /// checked at once, in the same slot if that one still lasts.
 ///
-/// Where there are other nodes, they are asked before a failure counts. If one of them reaches the
-/// target, it is degraded, because only this node does not. If they cannot say, or there are none,
-/// it is checked again within seconds and down after another failure; where this node may be cut
-/// off, it has no data.
+/// Others are asked before a failure counts. If they all reach the target, what they see counts; if
+/// one does and another does not, it is degraded. If they cannot say, or there are none, the target
+/// is checked again within seconds, and down after another failure. Where this node cannot see or
+/// may be cut off, there is no data.
 [[nodiscard]] monitor_actor spawn_monitor(caf::actor_system& system,
                                           std::shared_ptr<const monitor_environment> environment,
                                           monitor_place place, const monitor& subject,

@@ -38,6 +38,7 @@ struct slot_check {
   steady_time ended;  ///< When none is in flight.
   timestamp slot;
   std::chrono::milliseconds start_delay{};
+  std::optional<ip_address> address;  ///< Of the target, once it has ended.
 };
 
 /// `monitor_state` by the naming rule, but that is the vocabulary's word for up, down and so on.
@@ -66,6 +67,7 @@ struct monitor_actor_state {
   steady_time confirm_again_at;
   bool will_propose_again = false;
   std::optional<monitor_state> reported_state;  ///< As which the node's gauge has this monitor.
+  bool is_forbidden = false;  ///< The address, as the latest check found; counted by a gauge, too.
 
   void init(const monitor& subject, std::optional<timestamp> last_slot, first_check when);
   void on_alarm(alarm::cause why);
@@ -107,6 +109,7 @@ struct monitor_actor_state {
   void count(const heartbeat& beat) const;
   /// Brings the node's gauge of states up to the committed one.
   void report_state();
+  void report_forbidden(bool is_now);
   void propose(std::optional<wanted_transition> wanted);
   void withdraw();
   void arm(moment at);

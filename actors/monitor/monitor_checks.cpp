@@ -165,8 +165,9 @@ void monitor_actor_state::give_up_lost_check(moment at) {
 
 void monitor_actor_state::on_completed(const check_completed& done) {
   if (!is_checking() || done.token != check.token) return;  // Given up; counted then.
-  const auto ended = std::exchange(check, {});
+  auto ended = std::exchange(check, {});
   const auto& outcome = done.outcome;
+  ended.address = outcome.address;
   if (ended.is_stale || outcome.reason == failure_reason::cancelled) {
     node_counters::add(environment->counters->outcomes_dropped);
     if (ended.is_stale) schedule->give_back(ended.slot);
@@ -225,9 +226,8 @@ void monitor_actor_state::conclude(const slot_check& ended, heartbeat beat, mome
 /// An outage is confirmed now and then while it lasts: others may reach the target again, or this
 /// node may have it from one that did not.
 bool monitor_actor_state::is_to_confirm(bool is_news, moment at) const {
-  if (spec.confirmations == 0) return false;
-  return is_news || (environment->confirmer && at.steady >= confirm_again_at &&
-                     transitions->standing().state == monitor_state::down);
+  return is_news ||
+         (transitions->standing().state == monitor_state::down && at.steady >= confirm_again_at);
 }
 
 void monitor_actor_state::repeat(const slot_check& ended, moment at) {
@@ -251,14 +251,9 @@ void monitor_actor_state::drop_check() {
 
 void monitor_actor_state::confirm(heartbeat beat) {
   failure = std::make_unique<heartbeat>(std::move(beat));
-  ++confirmation_token;
-  if (!environment->confirmer) {
-    failure_judged alone{confirmation_token, failure_verdict::unconfirmed, {}, {}};
-    return on_judged(alone);
-  }
   self->send(environment->confirmer,
-             confirm_failure{caf::actor_cast<confirmation_client_actor>(self), confirmation_token,
-                             id, request(), spec.confirmations});
+             confirm_failure{caf::actor_cast<confirmation_client_actor>(self), ++confirmation_token,
+                             id, {request(), failure->reason, check.address}, spec.confirmations});
 }
 
 bool monitor_actor_state::is_next_slot_far() const {
@@ -277,7 +272,7 @@ void monitor_actor_state::on_judged(failure_judged& judged) {
   switch (is_unconfirmed && is_late ? failure_verdict::own_trouble : judged.verdict) {
     case failure_verdict::confirmed: break;
     case failure_verdict::contradicted:
-      beat = degraded(std::move(beat), witnesses, judged.reached_from);
+      beat = seen_elsewhere(std::move(beat), witnesses, judged.reached_from);
       break;
     case failure_verdict::unconfirmed:
       if (!transitions->is_news(beat.result) || !attempts.doubt()) break;
@@ -290,8 +285,7 @@ void monitor_actor_state::on_judged(failure_judged& judged) {
         return go_on(at);
       }
       beat.result = check_result::no_data;
-      beat.reason = failure_reason::network_unreachable;
-      beat.message = "this node may be cut off: " + beat.message;
+      beat.message = "this node may be the one that does not see: " + beat.message;
       break;
   }
   record(std::move(beat), at.wall, std::move(witnesses));

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "actors/monitor/check_schedule.hpp"
+
 namespace statushive::actors {
 
 bool transition_tracker::is_news(check_result result) const {
@@ -101,7 +103,9 @@ std::optional<wanted_transition> transition_tracker::next_proposal() {
   const auto still_wanted = next_state(standing_.state, wanted.evidence.result);
   if (still_wanted != wanted.to) return {};
   wanted.from_version = standing_.version;
-  wanted.at = std::max(wanted.at, standing_.since);
+  // Unless that was the time of a clock that has been put right since.
+  if (standing_.since - wanted.at <= check_schedule::ahead_max)
+    wanted.at = std::max(wanted.at, standing_.since);
   wanted.reason = wanted.to == monitor_state::down ? wanted.evidence.reason : failure_reason::none;
   proposal_ = std::make_unique<proposal>(proposal{wanted});
   return wanted;

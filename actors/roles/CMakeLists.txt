@@ -2,9 +2,9 @@ statushive_library(
   actors/roles
   HEADERS
     checker_role.hpp confirmation_role.hpp events_role.hpp fail_fast.hpp incident_role.hpp messages.hpp monitor_role.hpp node_counters.hpp
-    page_ports.hpp page_role.hpp ports.hpp
+    page_ports.hpp page_role.hpp ports.hpp sight.hpp
     shard_role.hpp transition_role.hpp wheel_role.hpp
-  SOURCES fail_fast.cpp node_counters.cpp
+  SOURCES fail_fast.cpp node_counters.cpp sight.cpp
   PUBLIC caf::core actors_checks actors_gateway cluster_placement storage_heartbeat proto_model)
 
 # CAF and the roles, compiled once for all actors (statushive_actor_library). Some of these use Boost.JSON, whose

@@ -8,6 +8,7 @@
 #include <caf/all.hpp>
 
 #include "actors/roles/messages.hpp"
+#include "actors/roles/sight.hpp"
 
 namespace statushive::actors {
 
@@ -15,8 +16,8 @@ namespace statushive::actors {
 enum class failure_verdict : uint8_t {
   confirmed,     ///< Enough of them see it, too.
   contradicted,  ///< At least one reaches the target.
-  unconfirmed,   ///< There are none, or too few could say; the cluster still counts on this node.
-  own_trouble    ///< Too few could say, and it may be this node that is cut off.
+  unconfirmed,   ///< There are none, or too few could say, but the cluster still counts on this node.
+  own_trouble    ///< It is this node that cannot see, or may be cut off.
 };
 
 /// What one of them found.
@@ -44,12 +45,12 @@ using confirmation_client_actor = caf::typed_actor<
     // What the others say.
     caf::reacts_to<failure_judged>>;
 
-/// To the confirmer: a check has failed.
+/// To the confirmer: a check has failed, and would take its monitor down.
 struct confirm_failure {
   confirmation_client_actor client;
   uint32_t token = 0;
   monitor_id subject;
-  checks::check_request request;  ///< The same again.
+  failed_check failed;
   uint8_t confirmations = 1;      ///< That the monitor asks for.
 };
 
@@ -59,7 +60,8 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(statushive::actors::confirm_failure)
 
 namespace statushive::actors {
 
-/// Has other nodes look at a target that seems to be down.
+/// Has other nodes look at a target that seems to be down, and the checker whether it is this node
+/// that cannot see.
 using confirmer_actor = caf::typed_actor<
     // Asks them, and answers with one `failure_judged`.
     caf::reacts_to<confirm_failure>>;

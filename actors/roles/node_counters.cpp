@@ -67,12 +67,14 @@ const figure_rows<node_counters> node_counters::figures = {
      "refused"},
     {&node_counters::follows_retried, "statushive_incident_follow_retries_total",
      "Changes of automatic incidents proposed again because the cluster could not answer."},
+    {&node_counters::monitors_forbidden, "statushive_monitors_forbidden",
+     "Monitors without data because allow_targets does not open their address."},
     {&node_counters::state_loads, "statushive_state_loads_total",
      "Times at which the node read from the replicated state what it has to check."},
     {&node_counters::failures_confirmed, "statushive_confirmations_total",
-     "Failures about which other nodes were asked, by what they said. contradicted: one reaches "
-     "the target; unconfirmed: too few said anything; own_trouble: neither did the cluster, so it "
-     "may be this node that is cut off, and there is no data.",
+     "Failures that would take a monitor down, by what became of them. contradicted: another node "
+     "reaches the target; unconfirmed: too few said anything; own_trouble: this node cannot see or "
+     "may be cut off, and there is no data.",
      "outcome", "confirmed"},
     {&node_counters::failures_contradicted, "statushive_confirmations_total", "", "outcome",
      "contradicted"},
@@ -113,6 +115,12 @@ void node_counters::show(figure_list& out) const {
       "From the time when a check was due to its start, without repeated ones. Beyond a second, "
       "this node has more to do than it can.",
       start_delays.read());
+  for (const auto& [with, name] : names_of_enum<sense>.entries) {
+    out.add("statushive_node_blind",
+            "1 while the node cannot see: most of the targets that it reached lately fail with the "
+            "one that failed. Its failures are no data, and others get its shards.",
+            blinded_by[with] == 0 ? 0 : 1, {{"sense", std::string(name)}});
+  }
   add_each(out, "statushive_monitors", "Monitors that this node checks, by their committed state.",
            "state", monitors_in);
 }

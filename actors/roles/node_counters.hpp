@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <cstdint>
 
+#include "actors/roles/sight.hpp"
 #include "proto/model/heartbeat.hpp"
 #include "proto/model/monitor.hpp"
 #include "proto/vocabulary/figures.hpp"
@@ -84,6 +85,10 @@ struct node_counters {
 
   /// Of the monitors here, by committed state. A gauge.
   counters_of<monitor_state, 16> monitors_in{};
+
+  /// By which failure_reason the node is blind; `none` while it sees. Gauges.
+  counters_of<sense, senses> blinded_by{};
+  counter monitors_forbidden{0};  ///< Whose address `allow_targets` does not open. A gauge.
 
   // Of the checks that became heartbeats.
   static constexpr size_t types_max = 16;

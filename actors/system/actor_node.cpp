@@ -28,9 +28,9 @@ void actor_node::start(const page_environment& pages, const node_neighbours& oth
   proposer_ =
       spawn_transition_proposer(system_, {options_.self, ports_.log, ports_.wall, ports_.random,
                                           ports_.counters, options_.proposals, others.lease});
+  confirmer_ = spawn_confirmer(
+      system_, {options_.self, checker_, others.witnesses, others.lease, ports_.counters});
   if (others.witnesses != nullptr) {
-    confirmer_ =
-        spawn_confirmer(system_, {options_.self, others.witnesses, others.lease, ports_.counters});
     witness_ = spawn_witness(system_, checker_, *ports_.counters);
   }
   auto monitors = std::make_shared<monitor_environment>(

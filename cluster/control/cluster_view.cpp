@@ -67,6 +67,11 @@ cluster_view cluster_observer::own_view() const {
   self.last_heard = milliseconds(0);
   self.match_index = status.leader == with_.self ? status.commit_index : status.applied_index;
 
+  if (with_.troubles) {
+    for (auto& [id, told] : with_.troubles())
+      members[id].troubles = std::move(told);
+  }
+
   cluster_view view{with_.self, status.leader, status.term, status.commit_index, {}};
   for (auto& [id, seen] : members) {
     seen.id = id;

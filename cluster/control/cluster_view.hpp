@@ -3,11 +3,13 @@
 #include <chrono>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <vector>
 
 #include "cluster/consensus/consensus.hpp"
+#include "cluster/control/node_trouble.hpp"
 #include "cluster/exchange/questions.hpp"
 #include "cluster/link/link.hpp"
 #include "proto/vocabulary/time.hpp"
@@ -28,6 +30,7 @@ struct member_sight {
   /// How far its log is known to agree with the leader's; of who looks without leading, how far it
   /// has applied it.
   std::optional<uint64_t> match_index;
+  node_troubles troubles;  ///< Its own.
   friend bool operator==(const member_sight&, const member_sight&) = default;
 };
 
@@ -49,6 +52,8 @@ class cluster_observer {
     questions* others = nullptr;  ///< Null on a node without others.
     /// link::peers; null on a node without others. Any thread.
     std::function<std::vector<link::peer_statistics>()> peers;
+    /// steward::troubles. Any thread.
+    std::function<std::map<node_id, node_troubles>()> troubles;
     node_id self;
     const clock& time;
   };

@@ -88,6 +88,7 @@ std::string encode(const cluster_view& value) {
     if (one.last_heard) seen.set_last_heard_ms(static_cast<uint64_t>(one.last_heard->count()));
     seen.set_voting(to_pb(one.role));
     if (one.match_index) seen.set_match_index(*one.match_index);
+    seen.set_troubles(encode(one.troubles));
   }
   return message.SerializeAsString();
 }
@@ -107,6 +108,7 @@ result<cluster_view> decode_cluster_view(std::string_view bytes) {
     if (seen.has_last_heard_ms()) one.last_heard = bounded_age(seen.last_heard_ms());
     one.role = from_pb(seen.voting());
     if (seen.has_match_index()) one.match_index = seen.match_index();
+    if (auto troubles = decode_node_troubles(seen.troubles())) one.troubles = *std::move(troubles);
     view.members.push_back(std::move(one));
   }
   return view;

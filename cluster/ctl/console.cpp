@@ -1,9 +1,11 @@
 #include "cluster/ctl/console.hpp"
 
+#include <array>
 #include <cstdlib>
 #include <iostream>
 #include <thread>
 
+#include <netdb.h>
 #include <unistd.h>
 
 #include "cluster/ctl/password_prompt.hpp"
@@ -23,6 +25,23 @@ std::string label(const console& io, std::string_view colour, std::string_view t
   return std::string(colour) + std::string(text) + std::string(plain);
 }
 
+std::vector<ip_address> addresses_of(const std::string& host) {
+  addrinfo wanted{};
+  wanted.ai_socktype = SOCK_STREAM;
+  addrinfo* found = nullptr;
+  if (::getaddrinfo(host.c_str(), nullptr, &wanted, &found) != 0) return {};
+  std::vector<ip_address> addresses;
+  for (const auto* one = found; one != nullptr; one = one->ai_next) {
+    std::array<char, NI_MAXHOST> text{};
+    const bool is_shown = ::getnameinfo(one->ai_addr, one->ai_addrlen, text.data(), text.size(),
+                                        nullptr, 0, NI_NUMERICHOST) == 0;
+    if (const auto address = ip_address::parse(text.data()); is_shown && address)
+      addresses.push_back(*address);
+  }
+  ::freeaddrinfo(found);
+  return addresses;
+}
+
 }  // namespace
 
 console process_console() {
@@ -37,7 +56,8 @@ console process_console() {
             return value;
           },
           .ask_hidden = prompt_password,
-          .pause = [](std::chrono::milliseconds time) { std::this_thread::sleep_for(time); }};
+          .pause = [](std::chrono::milliseconds time) { std::this_thread::sleep_for(time); },
+          .look_up = addresses_of};
 }
 
 void report(const console& io, const std::string& what, const error& why) {

@@ -6,7 +6,9 @@
 #include <optional>
 #include <ostream>
 #include <string>
+#include <vector>
 
+#include "proto/vocabulary/network.hpp"
 #include "proto/vocabulary/result.hpp"
 
 namespace statushive::ctl {
@@ -22,6 +24,8 @@ struct console {
   /// Asks at the terminal without echo. Errors: failed_precondition.
   std::function<result<std::string>(const std::string& prompt)> ask_hidden;
   std::function<void(std::chrono::milliseconds)> pause;  ///< Waits before another try.
+  /// The addresses that a name has here; none when it is not known.
+  std::function<std::vector<ip_address>(const std::string& host)> look_up = {};
 };
 
 /// stdin, stdout, stderr, the terminal and the environment of this process.

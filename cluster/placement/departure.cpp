@@ -21,8 +21,8 @@ bool has_other_voters(const consensus_status& consensus, node_id self) {
 
 }  // namespace
 
-void departure::tick(steady_time now, const consensus_status& consensus, const cluster_rows& rows,
-                     bool is_stopping) {
+void departure::tick(steady_time now, const consensus_status& consensus,
+                     const cluster_rows& rows) {
   now_ = now;
   if (is_done_ || consensus.leader.is_none()) return;
   if (told_ != consensus.leader) {
@@ -35,7 +35,7 @@ void departure::tick(steady_time now, const consensus_status& consensus, const c
     return;
   }
   const bool leads = consensus.leader == with_.self;
-  if (is_stopping && leads && has_other_voters(consensus, with_.self)) {
+  if (leads && has_other_voters(consensus, with_.self)) {
     give_up_leadership(now);
     return;
   }

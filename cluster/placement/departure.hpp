@@ -14,23 +14,15 @@
 
 namespace statushive::cluster {
 
-/// Gets this node's shards to others, and if it stops, the leadership too if it has it. Used by one
-/// thread.
+/// Gets this node's shards to others, and the leadership too if it has it. Used by one thread.
 class departure {
  public:
   /// Both outlive the object.
   departure(const steward::surroundings& with, std::shared_ptr<work_inbox> inbox)
       : with_(with), inbox_(std::move(inbox)) {}
 
-  /// Who does not stop keeps the leadership: the others may be no better off.
-  void tick(steady_time now, const consensus_status& consensus, const cluster_rows& rows,
-            bool is_stopping);
+  void tick(steady_time now, const consensus_status& consensus, const cluster_rows& rows);
   [[nodiscard]] bool is_done() const { return is_done_; }
-  /// The leader is told again.
-  void begin_anew() {
-    told_ = {};
-    is_done_ = false;
-  }
 
  private:
   void tell(steady_time now, node_id leader);

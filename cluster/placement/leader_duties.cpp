@@ -66,20 +66,44 @@ void leader_duties::leave_office() {
     one->forget();
   watch_.restart();
   stopping_.clear();
+  troubles_.clear();
   settling_.clear();
   nodes_.clear();
   at_rest_.reset();
   steps_.clear();
 }
 
-void leader_duties::ask_lease(node_id who, questions::respond answer) {
+void leader_duties::ask_lease(node_id who, const std::string& troubles,
+                              questions::respond answer) {
   watch_.hear(who);
+  if (term_) note_troubles(who, troubles);
   if (!term_ || leases_asked_.size() >= leases_waiting_max) {
     ++counters_.leases_refused;
     answer(not_leader());
     return;
   }
   leases_asked_.push_back(std::move(answer));
+}
+
+void leader_duties::note_troubles(node_id who, const std::string& told) {
+  auto now = decode_node_troubles(told);
+  const bool was_blind = is_blind(who);
+  troubles_.erase(who);
+  if (now && !now->empty()) troubles_.emplace(who, *std::move(now));
+  if (is_blind(who) == was_blind) return;
+  const auto name = shown(rows_.find_member(who), who);
+  if (was_blind) {
+    settling_[who] = now_ + rows_.timing.dead;
+    with_.log(name + " can have shards again");
+    return;
+  }
+  const auto why = std::ranges::find_if(troubles_[who], &node_trouble::is_blinding);
+  with_.log(name + ' ' + why->what + ": others get its shards");
+}
+
+bool leader_duties::is_blind(node_id who) const {
+  const auto known = troubles_.find(who);
+  return known != troubles_.end() && is_blinding(known->second);
 }
 
 void leader_duties::confirm(steady_time now) {
@@ -131,6 +155,10 @@ void leader_duties::look_around(steady_time now) {
     return row == nullptr || row->incarnation != one.second.incarnation || now >= one.second.until;
   });
   std::erase_if(settling_, [&](const auto& one) { return now >= one.second; });
+  std::erase_if(troubles_, [&](const auto& one) {
+    const auto silence = watch_.silence_of(one.first);
+    return !silence || *silence >= rows_.timing.dead;
+  });
 
   std::vector<placement_node> nodes;
   for (const auto& row : rows_.members)
@@ -149,9 +177,13 @@ placement_node leader_duties::judged(const member& row, steady_time now) {
   }
   const bool is_away_for_a_moment =
       silence && !node.is_live && *silence < rows_.timing.dead + awaited_max;
-  // Whoever stops needs heirs now.
-  const bool is_settling = stopping_.empty() && settling_.contains(row.id);
-  node.is_awaited = is_away_for_a_moment || stopping_.contains(row.id) || is_settling;
+  // Whoever stops or sees nothing needs heirs now.
+  const bool has_time = stopping_.empty() && std::ranges::none_of(troubles_, [](const auto& one) {
+                          return is_blinding(one.second);
+                        });
+  const bool is_settling = has_time && settling_.contains(row.id);
+  node.is_awaited =
+      is_away_for_a_moment || stopping_.contains(row.id) || is_blind(row.id) || is_settling;
   return node;
 }
 
@@ -279,7 +311,8 @@ void leader_duties::raise_level(steady_time now) {
   });
 }
 
-void leader_duties::ask_hand_over(node_id who, const questions::respond& answer) {
+void leader_duties::ask_hand_over(node_id who, const std::string& /*body*/,
+                                  const questions::respond& answer) {
   watch_.hear(who);
   const auto* row = rows_.find_member(who);
   if (!term_ || !is_confirmed(now_) || row == nullptr) {

@@ -36,11 +36,13 @@ class leader_duties {
 
   void tick(steady_time now, const consensus_status& consensus);
 
-  /// question::lease
-  void ask_lease(node_id who, questions::respond answer);
+  /// question::lease, with the node's troubles.
+  void ask_lease(node_id who, const std::string& troubles, questions::respond answer);
   /// question::hand_over: answers how many of the node's shards cannot be moved, once the others
   /// are about to be.
-  void ask_hand_over(node_id who, const questions::respond& answer);
+  void ask_hand_over(node_id who, const std::string& body, const questions::respond& answer);
+  /// Of the nodes that have any; none while this node does not lead.
+  [[nodiscard]] const std::map<node_id, node_troubles>& troubles() const { return troubles_; }
 
   /// Fills in what it counts.
   void count(steward::statistics& into) const;
@@ -58,6 +60,8 @@ class leader_duties {
                  bool has_majority);
   [[nodiscard]] bool is_confirmed(steady_time now) const;
 
+  void note_troubles(node_id who, const std::string& told);
+  [[nodiscard]] bool is_blind(node_id who) const;
   void look_around(steady_time now);
   [[nodiscard]] placement_node judged(const member& row, steady_time now);
   void note_change(node_id who, bool is_live, steady_time now);
@@ -83,6 +87,7 @@ class leader_duties {
 
   liveness watch_;
   std::map<node_id, stopping_node> stopping_;
+  std::map<node_id, node_troubles> troubles_;
   /// Nodes that came or came back a moment ago, and until when they are to own nothing: one that
   /// comes and goes does not take its shards along each time.
   std::map<node_id, steady_time> settling_;

@@ -21,12 +21,13 @@ result<milliseconds> decode_lease(std::string_view bytes) {
   return milliseconds(*count);
 }
 
-void lease_keeper::tick(steady_time now, node_id leader, milliseconds life) {
+void lease_keeper::tick(steady_time now, node_id leader, milliseconds life,
+                        const node_troubles& own) {
   now_ = now;
   if (leader.is_none() || !attempts_.is_due(now)) return;
   const auto patience = life / 3;
   attempts_.begin(now, 2 * patience);
-  questions_.ask(leader, question::lease, {}, patience,
+  questions_.ask(leader, question::lease, encode(own), patience,
                  [this, inbox = inbox_, now](const result<std::string>& answer) {
                    inbox->post([this, now, answer] { take(answer, now); });
                  });

@@ -7,6 +7,7 @@
 #include <memory>
 #include <string>
 
+#include "cluster/control/node_trouble.hpp"
 #include "cluster/exchange/questions.hpp"
 #include "cluster/placement/attempts.hpp"
 #include "cluster/placement/owner_lease.hpp"
@@ -22,7 +23,8 @@ class lease_keeper {
       : questions_(asked), lease_(lease), inbox_(std::move(inbox)) {}
 
   /// `leader`: none when unknown. `life`: of a lease, as far as this node knows.
-  void tick(steady_time now, node_id leader, std::chrono::milliseconds life);
+  void tick(steady_time now, node_id leader, std::chrono::milliseconds life,
+            const node_troubles& own);
 
   [[nodiscard]] uint64_t renewed() const { return renewed_; }
   [[nodiscard]] uint64_t missed() const { return missed_; }

@@ -50,17 +50,16 @@ class steward::state {
       with_.log("the rows of the cluster cannot be read: " + read.failure().message());
     }
     is_readable_ = read.has_value();
-    keeper_.tick(now, consensus.leader, rows_.timing.lease);
+    keeper_.tick(now, consensus.leader, rows_.timing.lease, own_troubles());
     duties_.tick(now, consensus);
 
     const std::lock_guard lock(mutex_);
-    if ((is_departing_ || steps_aside_) && !has_departed_) {
-      departure_.tick(now, consensus, rows_, is_departing_);
-      has_departed_ = is_departing_ && departure_.is_done();
+    if (is_departing_ && !has_departed_) {
+      departure_.tick(now, consensus, rows_);
+      has_departed_ = departure_.is_done();
       if (has_departed_) departed_.notify_all();
-      // Who only steps aside says so again and again, or gets its shards back.
-      if (!is_departing_ && departure_.is_done()) departure_.begin_anew();
     }
+    troubles_ = duties_.troubles();
     counters_ = {};
     counters_.leases_renewed = keeper_.renewed();
     counters_.leases_missed = keeper_.missed();
@@ -81,9 +80,16 @@ class steward::state {
     return has_departed_;
   }
 
-  void step_aside(bool is_wanted) {
+  void report(node_troubles own) {
     const std::lock_guard lock(mutex_);
-    steps_aside_ = is_wanted;
+    own_troubles_ = std::move(own);
+  }
+
+  [[nodiscard]] std::map<node_id, node_troubles> troubles() const {
+    const std::lock_guard lock(mutex_);
+    auto all = troubles_;
+    all[with_.self] = own_troubles_;
+    return all;
   }
 
   void stop() {
@@ -104,9 +110,16 @@ class steward::state {
   template <class Asked>
   void serve(question about, Asked asked) {
     with_.questions.serve(
-        about, [this, asked](node_id from, const std::string&, const questions::respond& answer) {
-          inbox_->post([this, asked, from, answer] { (duties_.*asked)(from, answer); });
+        about, [this, asked](node_id from, std::string body, const questions::respond& answer) {
+          inbox_->post([this, asked, from, body = std::move(body), answer] {
+            (duties_.*asked)(from, body, answer);
+          });
         });
+  }
+
+  [[nodiscard]] node_troubles own_troubles() const {
+    const std::lock_guard lock(mutex_);
+    return own_troubles_;
   }
 
   const surroundings with_;
@@ -122,8 +135,9 @@ class steward::state {
   mutable std::mutex mutex_;  ///< Of what follows.
   std::condition_variable departed_;
   bool is_departing_ = false;
-  bool steps_aside_ = false;
   bool has_departed_ = false;
+  node_troubles own_troubles_;
+  std::map<node_id, node_troubles> troubles_;  ///< As the leader knows them.
   statistics counters_;
 };
 
@@ -141,8 +155,11 @@ result<void> steward::hand_over(std::chrono::milliseconds patience) {
 bool steward::try_hand_over() {
   return state_->try_hand_over();
 }
-void steward::step_aside(bool is_wanted) {
-  state_->step_aside(is_wanted);
+void steward::report(node_troubles own) {
+  state_->report(std::move(own));
+}
+std::map<node_id, node_troubles> steward::troubles() const {
+  return state_->troubles();
 }
 void steward::stop() {
   state_->stop();

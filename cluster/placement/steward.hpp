@@ -3,6 +3,7 @@
 #include <chrono>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <string>
 
@@ -55,9 +56,11 @@ class steward {
   [[nodiscard]] result<void> hand_over(std::chrono::milliseconds patience);
   /// The same without waiting, for who calls tick() itself: true once it is done.
   [[nodiscard]] bool try_hand_over();
-  /// While it is so, others have this node's shards, as if it were about to stop: it could write no
-  /// heartbeats. Any thread.
-  void step_aside(bool is_wanted);
+  /// What is wrong with this node from now on. While one of these troubles is blinding, others have
+  /// its shards, where they can. Any thread.
+  void report(node_troubles own);
+  /// Of this node, and of all others while it leads. Any thread.
+  [[nodiscard]] std::map<node_id, node_troubles> troubles() const;
   /// Ends the thread; nothing is called any more when it returns. Idempotent.
   void stop();
 

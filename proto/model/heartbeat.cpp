@@ -11,9 +11,10 @@ const record& heartbeat::rows() {
 bool is_own_trouble(failure_reason reason) {
   using enum failure_reason;
   // A network that cannot be reached is most often ours: an uplink that is cut, no IPv6. A target
-  // that is gone shows as a host that cannot be reached, or as silence.
-  return reason == network_unreachable || reason == cancelled || reason == overloaded ||
-         reason == internal;
+  // that is gone shows as a host that cannot be reached, or as silence. An address that our own
+  // rules forbid says nothing about what is there.
+  return reason == network_unreachable || reason == blocked_address || reason == cancelled ||
+         reason == overloaded || reason == internal;
 }
 
 }  // namespace statushive

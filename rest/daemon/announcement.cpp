@@ -1,5 +1,6 @@
 #include "rest/daemon/announcement.hpp"
 
+#include <algorithm>
 #include <condition_variable>
 #include <mutex>
 #include <utility>
@@ -70,7 +71,11 @@ class announcement::state : public std::enable_shared_from_this<state> {
     const auto members = list_members(view);
     if (!members) return members.failure();
     auto wanted = *current;
-    if (config_.allow_target) wanted.allow_targets = *config_.allow_target;
+    // An option opens a range; what others opened stays, or their monitors would have no data.
+    for (const auto& range : config_.allow_target.value_or(std::vector<cidr>())) {
+      if (std::ranges::find(wanted.allow_targets, range) == wanted.allow_targets.end())
+        wanted.allow_targets.push_back(range);
+    }
     if (config_.default_plan) wanted.default_plan = *config_.default_plan;
     if (wanted != *current && members->size() > 1) {
       spdlog::warn(

@@ -143,10 +143,9 @@ class cluster_connection::state {
     return link_ ? link_->peers() : std::vector<cluster::link::peer_statistics>();
   }
 
-  void tick(bool has_room) {
-    if (!link_ || !steward_) return;
-    steward_->step_aside(!has_room);
-    look_after_certificate();
+  void tick(cluster::node_troubles own) {
+    steward_->report(std::move(own));
+    if (link_) look_after_certificate();
   }
 
   void look_after_certificate() {
@@ -387,8 +386,11 @@ std::optional<actors::monitoring::neighbours> cluster_connection::neighbours() {
 std::vector<cluster::link::peer_statistics> cluster_connection::links() const {
   return state_->links();
 }
-void cluster_connection::tick(bool has_room) {
-  state_->tick(has_room);
+void cluster_connection::tick(cluster::node_troubles own) {
+  state_->tick(std::move(own));
+}
+std::map<node_id, cluster::node_troubles> cluster_connection::troubles() const {
+  return state_->steward_->troubles();
 }
 void cluster_connection::hand_over() {
   state_->hand_over();

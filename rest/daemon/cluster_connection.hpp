@@ -1,6 +1,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -67,8 +68,10 @@ class cluster_connection final : public cluster::control_listener {
   /// Any thread.
   [[nodiscard]] std::vector<cluster::link::peer_statistics> links() const;
 
-  /// Each second. A node without room for heartbeats gives its shards to others.
-  void tick(bool has_room);
+  /// Each second, with what is wrong with this node.
+  void tick(cluster::node_troubles own);
+  /// steward::troubles. Any thread.
+  [[nodiscard]] std::map<node_id, cluster::node_troubles> troubles() const;
   /// Gives this node's shards to others, for a planned stop; waits for a few seconds at most.
   void hand_over();
   /// Takes no part any more.

@@ -1,5 +1,6 @@
 #include "rest/daemon/node.hpp"
 
+#include <algorithm>
 #include <future>
 #include <mutex>
 #include <utility>
@@ -13,12 +14,14 @@
 #include "cluster/control/control_plane.hpp"
 #include "cluster/identity/cluster_key.hpp"
 #include "cluster/identity/data_directory.hpp"
+#include "proto/vocabulary/open_files.hpp"
 #include "rest/daemon/announcement.hpp"
 #include "rest/daemon/cluster_connection.hpp"
 #include "rest/daemon/event_log.hpp"
 #include "rest/daemon/founding.hpp"
 #include "rest/daemon/kept_password.hpp"
 #include "rest/daemon/loss_log.hpp"
+#include "rest/daemon/own_troubles.hpp"
 #include "rest/daemon/version.hpp"
 #include "rest/handlers/api.hpp"
 #include "rest/handlers/conventions/request_limits.hpp"
@@ -98,7 +101,7 @@ class running_node final : public node {
     kept_password_.look(control_->view());
     announcement_->go_on();
     if (const auto refused = announcement_->refusal()) failure_.put(*refused);
-    cluster_->tick(space_->current() == storage::disk_space::level::ample);
+    cluster_->tick(troubles_->look(*space_, monitoring_->counters(), engine_->counters()));
     gateways_->tick();
     keeper_->tick();
     losses_.look(monitoring_->lost());
@@ -162,6 +165,7 @@ class running_node final : public node {
                                   [this](const error& failure) { failure_.put(failure); }});
     if (auto listening = cluster_->listen(); !listening) return listening;
     self_ = own_member(config_, directory_->identity(), cluster_->address());
+    troubles_.emplace(self_.name);
     return {};
   }
 
@@ -218,6 +222,8 @@ class running_node final : public node {
     auto settings = current_settings(control_->view());
     if (!settings) return settings.failure();
     checks::check_engine::options engine;
+    engine.in_flight_max =
+        std::min(engine.in_flight_max, open_files_max() / own_troubles::files_for_check);
     engine.on_failure = [this](const error& failure) { failure_.put(failure); };
     engine_ = checks::check_engine::start(engine, address_policy(settings->allow_targets),
                                           monitoring_->check_sink());
@@ -236,7 +242,8 @@ class running_node final : public node {
     const auto retention = [this] { return storage::read_retention(control_->view()); };
     const auto table = retention();
     if (!table) return table.failure();
-    auto database = storage::open_heartbeat_database(directory_->heartbeats_path(), disk_, *table);
+    auto database = storage::open_heartbeat_database(directory_->heartbeats_path(), disk_, *table,
+                                                     {.wall = &clock_});
     if (!database) return database.failure();
     database_ = std::move(*database);
     writer_ = std::make_unique<storage::journal_writer>(
@@ -269,7 +276,7 @@ class running_node final : public node {
   result<void> start_edge() {
     gateways_.emplace(gateways::parts{*control_, *database_, cluster_->heartbeats(),
                                       cluster_->questions(), [this] { return cluster_->links(); },
-                                      *keeper_, pages_, *space_, *key_, self_.id, version, clock_,
+                                      [this] { return cluster_->troubles(); }, *keeper_, pages_, *space_, *key_, self_.id, version, clock_,
                                       random_, event_text});
     event_log_->tell(*gateways_);
     metrics_.emplace([this](figure_list& out) { show(out); }, clock_);
@@ -335,6 +342,7 @@ class running_node final : public node {
   storage::disk_space::level reported_level_ = storage::disk_space::level::ample;
   loss_log losses_;
   kept_password kept_password_{config_.data_dir + '/' + admin_password_file, config_.admin_email};
+  std::optional<own_troubles> troubles_;
   request_limits limits_{clock_};
   pages_in_use pages_{pages_in_use::bounds{}, clock_};
 

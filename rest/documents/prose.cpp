@@ -116,8 +116,9 @@ prose_section monitors_and_events(translator& t) {
           t("Monitors and events"),
           {
               items({
-                  t("If one of the nodes that `confirm` a failure reaches the target, the monitor "
-                    "is `degraded`, not `down`."),
+                  t("A failure that only the checking node sees is its own trouble and changes "
+                    "nothing. If some nodes reach the target and others do not, the monitor is "
+                    "`degraded`."),
                   t("An event's `data` is JSON with `id`, `type`, `at` and its subject, such as "
                     "`monitor`."),
                   t("After a lost connection, send the last `id` as `Last-Event-ID` to any node. "

@@ -11,8 +11,8 @@
 #include <utility>
 
 #include <pistache/listener.h>
-#include <sys/resource.h>
 
+#include "proto/vocabulary/open_files.hpp"
 #include "rest/http/answer_queue.hpp"
 #include "rest/http/service.hpp"
 #include "rest/http/worker.hpp"
@@ -46,19 +46,12 @@ error bind_error(const endpoint& where, std::string_view text) {
   return listen_error(where, "cannot_listen", text);
 }
 
-size_t connections_that_fit(size_t wanted) {
-  rlimit descriptors{};
-  if (::getrlimit(RLIMIT_NOFILE, &descriptors) != 0 || descriptors.rlim_cur == RLIM_INFINITY)
-    return wanted;
-  return std::min<size_t>(wanted, descriptors.rlim_cur / 4 * 3);
-}
-
 }  // namespace
 
 class server::state {
  public:
   state(std::vector<route> routes, limits bounds, hooks with) {
-    bounds.connections_max = connections_that_fit(bounds.connections_max);
+    bounds.connections_max = std::min(bounds.connections_max, open_files_max() / 2);
     bounds.live_streams_max = std::min(bounds.live_streams_max, bounds.connections_max / 4 * 3);
     bounds.workers = std::clamp(bounds.workers, 1u, workers_max);
     auto table = router::compile(std::move(routes));

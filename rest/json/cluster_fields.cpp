@@ -246,10 +246,10 @@ constexpr resource_field<member_report, nothing> member_table[] = {
 constexpr resource_field<cluster_health, nothing> health_table[] = {
     {{.name = "is_healthy",
       .type = boolean,
-      .meaning = {"Whether all nodes are up, and every monitor is checked and its heartbeats are "
-                  "kept as often as they should be.",
-                  "Si tous les nœuds fonctionnent, que tous les moniteurs sont vérifiés et que "
-                  "leurs relevés ont autant de copies que prévu."},
+      .meaning = {"Whether all nodes are up and have no trouble of their own, and every monitor is "
+                  "checked and its heartbeats are kept as often as they should be.",
+                  "Si tous les nœuds fonctionnent sans ennui qui leur soit propre, que tous les "
+                  "moniteurs sont vérifiés et que leurs relevés ont autant de copies que prévu."},
       .example = "true"},
      [](json_writer& to, const cluster_health& from) { to.value(from.is_healthy); }},
     {{.name = "reasons",

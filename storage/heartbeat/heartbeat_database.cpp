@@ -95,7 +95,7 @@ class sealed_heartbeats final : public heartbeat_database, private heartbeat_upk
   journal_log log_{*tables_, memory_, shards_, counters_};
   hour_sealer sealer_{
       *tables_, memory_, shards_, log_.append_mutex(), counters_, options_.monitors_per_seal_batch};
-  chunk_readings readings_{*tables_, memory_, shards_, counters_};
+  chunk_readings readings_{*tables_, memory_, shards_, counters_, options_.wall};
   stored_copies copies_{*tables_, memory_, shards_, log_, sealer_, upkeep_, counters_};
 };
 

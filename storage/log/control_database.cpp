@@ -28,7 +28,7 @@ rocksdb::DBOptions database_options(const environment& env,
   // Behind the last fsync a crash may leave a hole with later bytes behind it; nothing there was
   // acknowledged.
   options.wal_recovery_mode = rocksdb::WALRecoveryMode::kPointInTimeRecovery;
-  options.track_and_verify_wals_in_manifest = true;
+  options.track_and_verify_wals_in_manifest = false;  // As for heartbeats: table_options.cpp.
   // Else acknowledged writes would wait in the process's memory and go with it.
   options.manual_wal_flush = false;
   options.max_total_wal_size = settings.write_ahead_log_bytes_max;

@@ -79,34 +79,45 @@ BOOST_AUTO_TEST_CASE(an_outage_that_goes_on_for_this_node_alone_ends_within_minu
   BOOST_TEST((neighbours->asked.size() >= 11U && neighbours->asked.size() <= 13U));
   others_see(up());
   advance(6min);
-  BOOST_TEST((committed_state() == monitor_state::degraded));
+  BOOST_TEST((committed_state() == monitor_state::up));
   BOOST_TEST(state->committed.size() == 2U);
 }
 
-BOOST_AUTO_TEST_CASE(a_target_that_only_this_node_does_not_reach_is_degraded) {
+BOOST_AUTO_TEST_CASE(a_failure_that_only_this_node_sees_changes_nothing_and_what_others_see_counts) {
   answer(down());
   others_see(after(up(), 70ms));
+  next_slot();
+  BOOST_TEST(state->proposed.empty());
+  BOOST_TEST((beats().back().result == check_result::up));
+  BOOST_TEST((beats().back().node == far_node));
+  advance(10min);
+  BOOST_TEST(state->proposed.empty());
+  for (const auto& beat : beats())
+    BOOST_TEST((beat.result == check_result::up));
+  check_slots();
+  // It is an outage as soon as the others see it, too.
+  others_see(down());
+  next_slot();
+  BOOST_TEST((committed_state() == monitor_state::down));
+}
+
+BOOST_AUTO_TEST_CASE(a_target_that_some_nodes_reach_and_others_do_not_is_degraded) {
+  state->update(subject.id, [](monitor& m) { m.spec.confirmations = 2; });
+  answer(down());
+  neighbours->sees = [](node_id node, const checks::check_request&) {
+    return node == far_node ? down() : after(up(), 70ms);
+  };
   next_slot();
   BOOST_TEST_REQUIRE(state->committed.size() == 1U);
   const auto& change = state->committed[0];
   BOOST_TEST((change.to == monitor_state::degraded));
   BOOST_TEST(change.confirmed_by.empty());
-  BOOST_TEST_REQUIRE(change.evidence.size() == 2U);
+  BOOST_TEST_REQUIRE(change.evidence.size() == 3U);
   BOOST_TEST((change.evidence[0].node == self));
   BOOST_TEST((change.evidence[0].reason == failure_reason::connect_refused));
-  BOOST_TEST((change.evidence[1].node == far_node));
-  BOOST_TEST((change.evidence[1].result == check_result::up));
-  advance(10min);
-  BOOST_TEST(state->committed.size() == 1U);
-  for (const auto& beat : beats())
-    BOOST_TEST((beat.result != check_result::down));
   BOOST_TEST((beats().back().response_time == 20ms));
   BOOST_TEST(beats().back().message ==
-             "reached from node-78, but not from here: it does not answer");
-  // It is an outage as soon as the others see it, too.
-  others_see(down());
-  next_slot();
-  BOOST_TEST((committed_state() == monitor_state::down));
+             "reached from node-77, but not from here: it does not answer");
 }
 
 BOOST_AUTO_TEST_CASE(without_an_answer_a_second_failure_and_the_lease_are_enough) {

@@ -10,9 +10,9 @@ set(npm_packages ${CMAKE_SOURCE_DIR}/build/npm)
 
 set(integration_suites
     accounts api automatic_incidents backup clock_steps cluster cluster_faults conventions ctl daemon error_codes events
-    history incidents metrics one_node plans public_page public_page_browser status_pages released)
+    history incidents metrics one_node own_trouble plans public_page public_page_browser status_pages released)
 # Those that take the whole machine, or measure how long something takes.
-set(suites_alone clock_steps cluster_faults public_page_browser)
+set(suites_alone clock_steps cluster_faults own_trouble public_page_browser)
 
 statushive_program(
   integration
@@ -34,7 +34,7 @@ endfunction()
 foreach(suite IN LISTS integration_suites)
   statushive_integration_test(${suite} integration_test --log_level=message --run_test=${suite}_test)
 endforeach()
-set_tests_properties(integration/cluster_faults PROPERTIES TIMEOUT 900)
+set_tests_properties(integration/cluster_faults integration/own_trouble PROPERTIES TIMEOUT 900)
 
 # What the node says about its API, checked with tools from npm (tests/integration/npm).
 statushive_integration_test(documents ${npm_run} ${npm_packages} ${CMAKE_BINARY_DIR}/tests/documents)

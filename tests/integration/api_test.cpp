@@ -154,15 +154,15 @@ BOOST_AUTO_TEST_CASE(a_url_that_must_not_be_watched_is_refused_with_its_reason) 
   }
 }
 
-BOOST_AUTO_TEST_CASE(a_name_that_resolves_to_a_refused_address_is_a_failed_check) {
+BOOST_AUTO_TEST_CASE(a_name_that_resolves_to_a_refused_address_has_no_data) {
   const auto id =
       create_id({{"name", "inside"}, {"url", "http://localhost/"}, {"interval_seconds", 1}});
-  const auto path = "/api/monitors/" + id + "/heartbeats";
+  const auto path = "/api/monitors/" + id + "/heartbeats?include=no_data";
   BOOST_TEST(
       eventually(15s, [&] { return !api.get(path).json().at("heartbeats").as_array().empty(); }));
   const auto beat = api.get(path).json().at("heartbeats").as_array().at(0);
   BOOST_TEST(beat.at("reason") == "blocked_address", boost::json::serialize(beat));
-  BOOST_TEST(beat.at("status").as_int64() == 0);
+  BOOST_TEST(beat.at("status").is_null());
   BOOST_TEST(api.del("/api/monitors/" + id).status == 200);
 }
 

@@ -4,6 +4,7 @@
 #include <fstream>
 #include <sstream>
 
+#include <boost/json/serialize.hpp>
 #include <boost/test/unit_test.hpp>
 #include <signal.h>
 #include <sys/stat.h>
@@ -151,6 +152,13 @@ BOOST_AUTO_TEST_CASE(a_changed_option_is_committed_at_the_next_start) {
   tests::node_process open(data_dir, {"--allow-target", "127.0.0.0/8"});
   open.start();
   BOOST_TEST(open.client().post("/api/monitors", body).status == 201);
+  BOOST_REQUIRE(open.stop().has_value());
+  // One range more, and not in place of the other.
+  tests::node_process wider(data_dir, {"--allow-target", "10.0.0.0/8"});
+  wider.start();
+  const auto settings = wider.client().get("/api/cluster/settings").json().at("settings");
+  BOOST_TEST(boost::json::serialize(settings.at("allow_targets")) ==
+             R"(["127.0.0.0/8","10.0.0.0/8"])");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

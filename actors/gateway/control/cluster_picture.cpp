@@ -123,6 +123,7 @@ cluster_health cluster_picture::health() const {
         "other";
   }
   judge_members(health);
+  judge_troubles(health);
   judge_shards(health);
   health.is_healthy = health.reasons.empty();
   return health;
@@ -138,6 +139,16 @@ void cluster_picture::judge_members(cluster_health& into) const {
     if (!into.next_step.empty()) continue;
     into.next_step =
         "look at " + name + "'s log, or `statushivectl member remove " + one.member.id.str() + "`";
+  }
+}
+
+void cluster_picture::judge_troubles(cluster_health& into) const {
+  for (const auto& one : reports()) {
+    if (one.state != member_state::up) continue;
+    for (const auto& trouble : sight_of(one.member.id)->troubles) {
+      into.reasons.push_back(one.member.name + ' ' + trouble.what);
+      if (into.next_step.empty()) into.next_step = trouble.remedy;
+    }
   }
 }
 

@@ -41,6 +41,7 @@ struct cluster_picture {
   /// What is wrong with the shards, as reasons of bad health.
   void judge_shards(cluster_health& into) const;
   void judge_members(cluster_health& into) const;
+  void judge_troubles(cluster_health& into) const;
 };
 
 }  // namespace statushive

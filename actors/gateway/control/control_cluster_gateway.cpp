@@ -55,7 +55,8 @@ control_cluster_gateway::control_cluster_gateway(const gateway_services& shared,
       late_requests_("late requests",
                      {.queued_max = late_requests_max, .patience = replica_position::patience},
                      shared.time),
-      observer_({shared.control, around.questions, std::move(around.peers), self, shared.time}) {}
+      observer_({shared.control, around.questions, std::move(around.peers),
+                 std::move(around.troubles), self, shared.time}) {}
 
 result<void> control_cluster_gateway::admit(const caller& who) const {
   if (services_.is_stopping) return refused_stopping();

@@ -17,11 +17,13 @@ class disk_space;
 
 namespace statushive {
 
-/// How the gateway hears of the other nodes. Empty on a node without others.
+/// How the gateway hears of the nodes. The first two are empty on one without others.
 struct cluster_surroundings {
   cluster::questions* questions = nullptr;  ///< Outlives the gateway.
   /// link::peers. Any thread.
   std::function<std::vector<cluster::link::peer_statistics>()> peers;
+  /// steward::troubles. Any thread.
+  std::function<std::map<node_id, cluster::node_troubles>()> troubles;
 };
 
 /// The cluster as the replicated state and the leader, or this node's own links, show it.

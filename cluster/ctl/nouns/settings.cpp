@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cassert>
+#include <iterator>
 #include <memory>
 
 #include <boost/json.hpp>
@@ -12,6 +13,7 @@
 
 #include "cluster/ctl/arguments.hpp"
 #include "cluster/ctl/json_answer.hpp"
+#include "cluster/ctl/nouns/cut_off.hpp"
 #include "cluster/ctl/table.hpp"
 #include "proto/fields/meant.hpp"
 #include "proto/model/plan.hpp"
@@ -67,7 +69,7 @@ std::string form_of(setting_type type) {
     case setting_type::plan: return joined(plan_names());
     case setting_type::timing:
       return joined(names_of({timing_profile::standard, timing_profile::lan}));
-    case setting_type::list: return "a list such as A,B or ''";
+    case setting_type::list: return "a list such as A,B or '', or +C to add to it";
   }
   return {};
 }
@@ -141,10 +143,57 @@ result<void> list_settings(context& with) {
   return print_answer(with, *answer, render_list);
 }
 
+/// What the list holds now. Errors: those of the API.
+result<std::vector<std::string>> current_list(context& with, const std::string& name) {
+  const auto answer = with.api.call("GET", settings_path);
+  if (!answer) return answer.failure();
+  const auto parsed = parse_answer(*answer);
+  if (!parsed) return parsed.failure();
+  return texts_of(object_of(*parsed, "settings"), name);
+}
+
+/// `+A,B` stands for the list as it is with A and B behind it.
+json::value with_current(const json::value& added, const std::vector<std::string>& current) {
+  json::array all;
+  for (const auto& one : current)
+    all.emplace_back(one);
+  for (const auto& one : added.get_array()) {
+    if (std::ranges::find(all, one) == all.end()) all.push_back(one);
+  }
+  return all;
+}
+
+/// A list that replaces another may lack what the other opened.
+void name_cut_off(context& with, const std::vector<std::string>& before,
+                  const std::vector<std::string>& now) {
+  const auto is_kept = [&](const std::string& range) {
+    return std::ranges::find(now, range) != now.end();
+  };
+  if (std::ranges::all_of(before, is_kept)) return;
+  const auto names = cut_off_monitors(with, before, now);
+  if (names.empty()) return;
+  std::vector<std::string> closed;
+  std::ranges::remove_copy_if(before, std::back_inserter(closed), is_kept);
+  advise(with.io, "no check reaches " + joined(names) +
+                      " any more; this opens the ranges again: statushivectl settings set "
+                      "allow_targets +" +
+                      joined(closed, ","));
+}
+
 result<void> set_setting(context& with, const std::string& name, const std::string& text) {
   with.doing = "set " + name;
-  auto value = parse_value(setting_of(name), text);
+  const auto& changed = setting_of(name);
+  const bool is_added = changed.type == setting_type::list && text.starts_with('+');
+  auto value = parse_value(changed, text.substr(is_added ? 1 : 0));
   if (!value) return value.failure();
+  const bool opens_targets = name == "allow_targets";
+  std::vector<std::string> before;
+  if (is_added || opens_targets) {
+    auto current = current_list(with, name);
+    if (!current) return current.failure();
+    before = *std::move(current);
+  }
+  if (is_added) value = with_current(*value, before);
   const json::object body{{name, *std::move(value)}};
   const auto answer = with.api.call("PUT", settings_path, json::serialize(body));
   if (!answer) return answer.failure();
@@ -160,6 +209,7 @@ result<void> set_setting(context& with, const std::string& name, const std::stri
     advise(with.io, "from now on statushivectl needs --anon-key or STATUSHIVE_ANON_KEY, too: " +
                         text_of(settings, "anon_key"));
   }
+  if (printed && opens_targets) name_cut_off(with, before, texts_of(settings, name));
   return printed;
 }
 
@@ -179,6 +229,8 @@ void add_set(CLI::App& to, const choose_verb& choose) {
                            examples_text({"statushivectl settings set default_plan pro",
                                           "statushivectl settings set allow_targets "
                                           "10.0.0.0/8,192.168.1.10",
+                                          "statushivectl settings set allow_targets "
+                                          "+192.168.0.0/16",
                                           "statushivectl settings set cors_origins ''"}));
   const auto name = std::make_shared<std::string>();
   const auto value = std::make_shared<std::string>();

@@ -132,10 +132,10 @@ constexpr auto texts = std::to_array<translation>({
      "première requête. Avec un autre corps, la réponse est 409 `idempotency_key_reused`."},
 
     {"Monitors and events", "Moniteurs et événements"},
-    {"If one of the nodes that `confirm` a failure reaches the target, the monitor is `degraded`, "
-     "not `down`.",
-     "Si l'un des nœuds qui doivent confirmer un échec (`confirm`) atteint la cible, le moniteur "
-     "est `degraded`, et non `down`."},
+    {"A failure that only the checking node sees is its own trouble and changes nothing. If some "
+     "nodes reach the target and others do not, the monitor is `degraded`.",
+     "Un échec que seul constate le nœud qui vérifie est un ennui de ce nœud et ne change rien. Si "
+     "certains nœuds atteignent la cible et d'autres non, le moniteur est `degraded`."},
     {"An event's `data` is JSON with `id`, `type`, `at` and its subject, such as `monitor`.",
      "Le champ `data` d'un événement est du JSON avec `id`, `type`, `at` et son sujet, par exemple "
      "`monitor`."},

@@ -13,6 +13,8 @@ namespace {
 constexpr std::chrono::days chunks_kept{365};
 /// Up to so many hours, response times are counted as exactly as asked.
 constexpr uint32_t exact_hours_max = 48;
+/// Clocks differ by less, or one of them was wrong.
+constexpr std::chrono::minutes ahead_max{5};
 
 bool is_shown(const heartbeat& beat, bool include_no_data) {
   return include_no_data || beat.result != check_result::no_data;
@@ -51,11 +53,16 @@ void see_parts_backwards(const monitor_hours::parts& parts, monitor_number monit
 
 }  // namespace
 
+timestamp chunk_readings::end_of_slots() const {
+  return wall_ == nullptr ? timestamp::max() : wall_->now() + ahead_max;
+}
+
 std::optional<std::vector<heartbeat>> chunk_readings::recent(monitor_number monitor,
                                                              timestamp oldest, size_t limit,
                                                              bool include_no_data) const {
   std::vector<heartbeat> found;
   if (limit == 0) return found;
+  const auto end = end_of_slots();
   // A second look, at all there is, where no_data made the first one too short.
   for (const auto size : {limit, SIZE_MAX}) {
     const auto seen = memory_.newest(monitor, size);
@@ -65,7 +72,7 @@ std::optional<std::vector<heartbeat>> chunk_readings::recent(monitor_number moni
     see_parts_backwards(seen->parts, monitor, [&](heartbeat& beat) {
       is_past_oldest = beat.slot < oldest;
       if (is_past_oldest) return false;
-      if (is_shown(beat, include_no_data)) found.push_back(std::move(beat));
+      if (beat.slot < end && is_shown(beat, include_no_data)) found.push_back(std::move(beat));
       return found.size() < limit;
     });
     if (found.size() == limit || is_past_oldest) return found;
@@ -134,6 +141,16 @@ std::optional<heartbeat> chunk_readings::latest_in_memory(monitor_number monitor
 }
 
 std::optional<heartbeat> chunk_readings::latest(monitor_number monitor) const {
+  auto found = latest_of_all(monitor);
+  const auto end = end_of_slots();
+  if (!found || found->slot < end) return found;
+  const window right{.slots = {.to = end}, .now = {}, .include_no_data = false};
+  const auto before = newest(monitor, right, 1);
+  if (!before || before->empty()) return {};
+  return before->front();
+}
+
+std::optional<heartbeat> chunk_readings::latest_of_all(monitor_number monitor) const {
   if (auto found = latest_in_memory(monitor)) return found;
   if (const auto known = memory_.earlier(monitor); known.is_known) return known.value;
   const auto has_changed = look_up(monitor);
@@ -225,7 +242,8 @@ result<std::vector<heartbeat>> chunk_readings::newest(const question& asked, siz
     if (auto looked = look_up(asked.monitor); !looked) return looked.failure();
   }
   return newest(asked.monitor,
-                {.slots = {std::max<timestamp>(asked.slots.from, timestamp()), asked.slots.to},
+                {.slots = {std::max<timestamp>(asked.slots.from, timestamp()),
+                           std::min(asked.slots.to, end_of_slots())},
                  .now = asked.now,
                  .include_no_data = asked.include_no_data},
                 limit);

@@ -29,8 +29,12 @@ class chunk_readings final : public heartbeat_history {
  public:
   /// All must outlive it.
   chunk_readings(const heartbeat_tables& tables, heartbeat_memory& memory,
-                 const shard_ledger& shards, heartbeat_counters& counters)
-      : tables_(tables), memory_(memory), shards_(shards), damaged_(counters.damaged) {}
+                 const shard_ledger& shards, heartbeat_counters& counters, const clock* wall)
+      : tables_(tables),
+        memory_(memory),
+        shards_(shards),
+        damaged_(counters.damaged),
+        wall_(wall) {}
 
   std::optional<std::vector<heartbeat>> recent(monitor_number monitor, timestamp oldest,
                                                size_t limit, bool include_no_data) const override;
@@ -69,6 +73,9 @@ class chunk_readings final : public heartbeat_history {
 
   /// Reads what memory lacks for `recent`, once, and leaves it there. False when nothing changed.
   [[nodiscard]] result<bool> look_up(monitor_number monitor) const;
+  /// Behind the latest slot that a clock can have had that was right.
+  [[nodiscard]] timestamp end_of_slots() const;
+  [[nodiscard]] std::optional<heartbeat> latest_of_all(monitor_number monitor) const;
   [[nodiscard]] std::optional<heartbeat> latest_in_memory(monitor_number monitor) const;
 
   [[nodiscard]] result<rollup> counts_of(monitor_number monitor, hour_range hours) const;
@@ -84,6 +91,7 @@ class chunk_readings final : public heartbeat_history {
   heartbeat_memory& memory_;
   const shard_ledger& shards_;
   std::atomic<uint64_t>& damaged_;
+  const clock* const wall_;
 };
 
 }  // namespace statushive::storage

@@ -48,6 +48,9 @@ struct heartbeat_database_options {
   bool deletes_whole_files = true;
   /// What a seal writes at once. Few in tests, so that crashes come between.
   size_t monitors_per_seal_batch = 1000;
+  /// By which heartbeats that lie ahead are those of a clock that was wrong, and are not taken for
+  /// the latest; outlives the database. Null: none are.
+  const clock* wall = nullptr;
 };
 
 /// The RocksDB instance `heartbeats/`: its column families, their keys and how long rows live.

@@ -1,5 +1,7 @@
 #include "storage/heartbeat/tables/table_options.hpp"
 
+#include <algorithm>
+
 #include <rocksdb/cache.h>
 #include <rocksdb/env.h>
 #include <rocksdb/filter_policy.h>
@@ -7,6 +9,8 @@
 #include <rocksdb/slice_transform.h>
 #include <rocksdb/sst_partitioner.h>
 #include <rocksdb/table.h>
+
+#include "proto/vocabulary/open_files.hpp"
 
 namespace statushive::storage {
 namespace {
@@ -17,7 +21,7 @@ constexpr int64_t recovery_bytes_per_second = int64_t{4} << 30;
 /// and whoever copies days from another node is held up. RocksDB would take it from the limiter.
 constexpr uint64_t slow_write_bytes_per_second = 16 << 20;
 /// Of settled days there is about one file a day and class.
-constexpr int open_files_max = 1024;
+constexpr size_t tables_open_max = 1024;
 constexpr double filter_bits_per_key = 10;
 
 /// Flushes of one day, which settle_day merges once. More of them than this are merged before, so
@@ -78,13 +82,16 @@ rocksdb::DBOptions database_options(const environment& env,
   db.max_background_jobs = 2;
   db.max_subcompactions = 1;
   db.max_file_opening_threads = 2;
-  db.max_open_files = open_files_max;
+  db.max_open_files = static_cast<int>(std::min(tables_open_max, open_files_max() / 8));
   db.max_total_wal_size = options.write_ahead_log_bytes_max;
   db.bytes_per_sync = 1 << 20;
   db.wal_bytes_per_sync = 512 << 10;
   // A torn tail costs the tail, and a hole shows in the sequence numbers.
   db.wal_recovery_mode = rocksdb::WALRecoveryMode::kPointInTimeRecovery;
-  db.track_and_verify_wals_in_manifest = true;
+  // RocksDB 7.8 must not track its logs in the manifest: a synced write that meets a flush while a
+  // new manifest begins records a log that is deleted by then, and the database does not open any
+  // more (facebook/rocksdb#10892, mended in 7.10). Opened without it, such a one is whole again.
+  db.track_and_verify_wals_in_manifest = false;
   db.paranoid_checks = true;
   // Else a killed process loses what sits in RocksDB's own buffer.
   db.manual_wal_flush = false;

@@ -289,7 +289,9 @@ command_result apply(const record_transition& body, apply_context& context) {
                      " cannot become " + std::string(name_of(body.to)));
   }
   const bool is_down = body.to == monitor_state::down;
-  if (is_down && is_own_trouble(body.reason)) {
+  // Nodes of released versions take targets down for it: all must apply their entries alike.
+  const bool is_released = body.reason == failure_reason::blocked_address;
+  if (is_down && is_own_trouble(body.reason) && !is_released) {
     return invalid_field("reason", "is our own trouble, which takes no target down");
   }
 

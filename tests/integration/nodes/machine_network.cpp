@@ -1,6 +1,7 @@
 #include "tests/integration/nodes/machine_network.hpp"
 
 #include <filesystem>
+#include <fstream>
 #include <sstream>
 #include <stdexcept>
 
@@ -89,6 +90,23 @@ void machine_network::add_rule(size_t machine, const std::string& rule) const {
   must(command);
 }
 
+void machine_network::add_address(const std::string& address) {
+  must("ip address add " + address + "/24 dev switch");
+}
+
+void machine_network::use_resolver(const std::string& address, const std::string& file) {
+  std::ofstream(file) << "nameserver " << address << '\n';
+  must("mount --bind " + file + " /etc/resolv.conf");
+}
+
+void machine_network::unplug(size_t machine) const {
+  must("ip link set port" + std::to_string(machine) + " down");
+}
+
+void machine_network::silence_resolver(size_t machine) const {
+  add_rule(machine, "udp sport 53 drop");
+}
+
 void machine_network::cut(size_t from, size_t to) const {
   add_rule(to, "ip saddr " + address(from) + " drop");
 }
@@ -108,6 +126,7 @@ void machine_network::lose(size_t machine, int percent) const {
 
 void machine_network::heal() const {
   for (size_t machine = 0; machine < machines(); ++machine) {
+    must("ip link set port" + std::to_string(machine) + " up");
     auto command = inside(machine);
     for (const auto* word : {"nft", "flush", "chain", "ip", "faults", "arriving"})
       command.emplace_back(word);

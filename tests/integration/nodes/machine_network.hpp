@@ -34,6 +34,15 @@ class machine_network {
   /// A disk in memory of so many bytes, at a path that need not be there yet.
   static void mount_disk(const std::string& path, size_t bytes);
 
+  /// One more address of the test's own machine.
+  static void add_address(const std::string& address);
+  /// The machines' programs ask this name server, on port 53.
+  static void use_resolver(const std::string& address, const std::string& file);
+
+  /// Pulls the machine's cable.
+  void unplug(size_t machine) const;
+  /// No answer of a name server arrives any more.
+  void silence_resolver(size_t machine) const;
   /// From now on nothing that `from` sends arrives at `to`.
   void cut(size_t from, size_t to) const;
   /// Nothing passes between the machine and the others, in either direction; the test reaches it.

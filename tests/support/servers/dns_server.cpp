@@ -83,10 +83,12 @@ std::string message(const std::string& query, const question& asked, rcode code,
 
 }  // namespace
 
-dns_server::dns_server() : socket_(socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0)) {
+dns_server::dns_server(const std::string& host, uint16_t port)
+    : host_(host), socket_(socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0)) {
   sockaddr_in address{};
   address.sin_family = AF_INET;
-  address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+  address.sin_port = htons(port);
+  ::inet_pton(AF_INET, host.c_str(), &address.sin_addr);
   socklen_t length = sizeof address;
   if (bind(socket_, reinterpret_cast<const sockaddr*>(&address), length) != 0 ||
       getsockname(socket_, reinterpret_cast<sockaddr*>(&address), &length) != 0) {
@@ -106,7 +108,7 @@ dns_server::~dns_server() {
 }
 
 std::string dns_server::address() const {
-  return "127.0.0.1:" + std::to_string(port_);
+  return host_ + ':' + std::to_string(port_);
 }
 
 void dns_server::add(const std::string& name, std::vector<std::string> addresses,

@@ -11,7 +11,7 @@
 
 namespace statushive::tests {
 
-/// A name server over UDP for A and AAAA on a free port of 127.0.0.1, with one thread. Names that
+/// A name server over UDP for A and AAAA with one thread. Names that
 /// it was not told do not exist. Thread-safe.
 class dns_server {
  public:
@@ -23,12 +23,13 @@ class dns_server {
     silent_about_v6,  ///< Answers A, drops AAAA.
   };
 
-  dns_server();
+  /// 0: a free port.
+  explicit dns_server(const std::string& host = "127.0.0.1", uint16_t port = 0);
   ~dns_server();
   dns_server(const dns_server&) = delete;
   dns_server& operator=(const dns_server&) = delete;
 
-  /// "127.0.0.1:PORT".
+  /// "HOST:PORT".
   [[nodiscard]] std::string address() const;
   [[nodiscard]] uint16_t port() const { return port_; }
 
@@ -54,6 +55,7 @@ class dns_server {
   /// The datagram to send back, empty to stay silent.
   [[nodiscard]] std::string reply_to(const std::string& query);
 
+  const std::string host_;
   int socket_ = -1;
   uint16_t port_ = 0;
   std::atomic<bool> is_stopping_{false};

@@ -57,6 +57,15 @@ BOOST_FIXTURE_TEST_CASE(
   BOOST_TEST(!tracker.on_recorded(verdict.token, true).has_value());
 }
 
+BOOST_AUTO_TEST_CASE(a_change_begins_when_it_is_seen_though_the_clock_was_ahead_at_the_one_before) {
+  // Nodes' clocks differ by a little: states follow each other all the same.
+  for (const auto& [ahead, begins] : {std::pair(2min, 2min), std::pair(60min, 1min)}) {
+    transition_tracker tracker({monitor_state::up, 7, start + ahead, failure_reason::none});
+    const auto verdict = tracker.decide(beat_of(check_result::down), start + 1min);
+    BOOST_TEST((tracker.on_recorded(verdict.token, true).value().at == start + begins));
+  }
+}
+
 BOOST_FIXTURE_TEST_CASE(a_heartbeat_that_was_lost_proposes_nothing_and_the_next_one_tries_again,
                         fixture) {
   const auto lost = see(check_result::down);

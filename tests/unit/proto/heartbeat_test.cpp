@@ -28,7 +28,8 @@ BOOST_AUTO_TEST_CASE(only_our_own_trouble_is_our_own_trouble) {
   for (unsigned number = 0; number < 256; ++number) {
     const auto reason = static_cast<failure_reason>(number);
     BOOST_TEST(is_own_trouble(reason) ==
-               (reason == failure_reason::network_unreachable || (number >= 80 && number <= 82)));
+               (reason == failure_reason::network_unreachable ||
+                reason == failure_reason::blocked_address || (number >= 80 && number <= 82)));
   }
 }
 

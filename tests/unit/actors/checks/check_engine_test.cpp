@@ -100,7 +100,8 @@ BOOST_DATA_TEST_CASE(each_odd_answer_has_its_reason, data::make(expectations()),
   const bool is_timeout = each.reason == response_timeout || each.reason == body_timeout;
   const auto outcome = running.run(server.url(each.path), is_timeout ? short_timeout : seconds(20));
   BOOST_TEST(outcome.reason == each.reason);
-  BOOST_TEST(outcome.result == (each.reason == none ? check_result::up : check_result::down));
+  const auto failed = each.reason == blocked_address ? check_result::no_data : check_result::down;
+  BOOST_TEST(outcome.result == (each.reason == none ? check_result::up : failed));
   BOOST_TEST(outcome.message.empty() == (each.reason == none));
   BOOST_TEST(outcome.status_code.value_or(0) == each.status);
   BOOST_TEST_MESSAGE(each.path << ": " << outcome.message);
@@ -306,7 +307,7 @@ BOOST_AUTO_TEST_CASE(an_address_that_is_not_allowed_is_never_contacted) {
   running_engine running({}, {});
   const auto outcome = running.run(server.url("/ok"));
   BOOST_TEST(outcome.reason == blocked_address);
-  BOOST_TEST(outcome.result == check_result::down);
+  BOOST_TEST(outcome.result == check_result::no_data);
   BOOST_TEST(outcome.message == "This server may not contact 127.0.0.1 (loopback)");
   const auto port = std::to_string(server.port());
   for (const auto* const host : {"2130706433", "0x7f.1", "0177.0.0.1", "127.1", "%31%32%37.0.0.1",
@@ -342,6 +343,22 @@ BOOST_FIXTURE_TEST_CASE(a_name_is_resolved_and_sent_as_host, named_world) {
   running_engine running(settings);
   BOOST_TEST(running.run(url("www.test")).result == check_result::up);
   BOOST_TEST(server.latest_request().find("Host: www.test:") != std::string::npos);
+}
+
+BOOST_FIXTURE_TEST_CASE(who_asks_anew_does_not_get_what_is_still_known, named_world) {
+  names.add("www.test", {"127.0.0.1"});
+  running_engine running(settings);
+  const auto found = running.run(url("www.test"));
+  BOOST_TEST(found.is_looked_up);
+  BOOST_TEST((found.address == ip_address::parse("127.0.0.1")));
+  names.set_behaviour("www.test", dns_server::behaviour::servfail);
+  auto request = request_for(url("www.test"));
+  BOOST_TEST(running.run(request).result == check_result::up);
+  request.looks_up_anew = true;
+  const auto lost = running.run(request);
+  BOOST_TEST(lost.reason == dns_servfail);
+  BOOST_TEST(!lost.address.has_value());
+  BOOST_TEST(!running.run(url("localhost")).is_looked_up);
 }
 
 BOOST_FIXTURE_TEST_CASE(each_failure_to_resolve_has_its_reason, named_world) {

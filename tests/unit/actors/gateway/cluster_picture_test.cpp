@@ -82,6 +82,18 @@ BOOST_AUTO_TEST_CASE(one_that_never_came_is_told_as_such) {
   BOOST_TEST(reasons(health()) == "member node-c not heard of yet\n");
 }
 
+BOOST_AUTO_TEST_CASE(a_node_that_tells_of_its_troubles_is_named_with_each_and_the_first_remedy) {
+  sight(b).troubles = {{"cannot look up names", "look at node-b's resolver", true},
+                       {"has 200 MiB left on its disk", "make room", true}};
+  const auto now = health();
+  BOOST_TEST(!now.is_healthy);
+  BOOST_TEST(reasons(now) ==
+             "node-b cannot look up names\nnode-b has 200 MiB left on its disk\n");
+  BOOST_TEST(now.next_step == "look at node-b's resolver");
+  lose(b, 5s);
+  BOOST_TEST(reasons(health()) == "member node-b unreachable for 5s\n", "what it said is old");
+}
+
 BOOST_AUTO_TEST_CASE(without_a_leader_the_way_back_comes_first) {
   view.leader = {};
   lose(b, 2s);

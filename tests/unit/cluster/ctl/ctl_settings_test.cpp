@@ -37,6 +37,7 @@ BOOST_AUTO_TEST_CASE(settings_are_a_table) {
 BOOST_AUTO_TEST_CASE(a_setting_is_sent_as_what_it_is_and_shown_as_it_now_is) {
   const auto check = [&](const std::string& name, const std::string& value, const std::string& sent,
                          const std::string& shown) {
+    if (name == "allow_targets") answer(200, body);  // What it was.
     answer(200, body);
     BOOST_TEST(run_words({"settings", "set", name, value}) == 0, name);
     BOOST_TEST(latest_request() == "PUT /api/cluster/settings {\"" + name + "\":" + sent + "}");
@@ -55,6 +56,44 @@ BOOST_AUTO_TEST_CASE(a_setting_is_sent_as_what_it_is_and_shown_as_it_now_is) {
   answer(200, body);
   BOOST_TEST(run("settings set default_plan pro -o json") == 0);
   BOOST_TEST(out.str() == body + '\n');
+}
+
+BOOST_AUTO_TEST_CASE(a_plus_adds_to_a_list_what_it_lacks) {
+  answer(200, body);
+  answer(200, body);
+  BOOST_TEST(run("settings set allow_targets +10.0.0.0/8,172.16.0.0/12") == 0);
+  BOOST_TEST(latest_request() ==
+             "PUT /api/cluster/settings "
+             R"({"allow_targets":["10.0.0.0/8","192.168.1.10","172.16.0.0/12"]})");
+  answer(200, body);
+  answer(200, body);
+  BOOST_TEST(run("settings set cors_origins +https://app.example.com") == 0);
+  BOOST_TEST(latest_request() ==
+             R"(PUT /api/cluster/settings {"cors_origins":["https://app.example.com"]})");
+  const auto asked = http.requests.size();
+  BOOST_TEST(run("settings set default_plan +pro") == 2);
+  BOOST_TEST(run("settings set allow_targets +10.0.0.0/8,,") == 2);
+  BOOST_TEST(http.requests.size() == asked);
+}
+
+BOOST_AUTO_TEST_CASE(a_list_that_closes_ranges_names_the_monitors_that_it_cuts_off) {
+  io.look_up = [](const std::string& host) -> std::vector<ip_address> {
+    if (host == "nas.lan") return {*ip_address::parse("192.168.1.10")};
+    if (host == "both.lan") return {*ip_address::parse("10.0.0.9"), *ip_address::parse("1.1.1.1")};
+    return {};
+  };
+  answer(200, body);
+  answer(200, R"({"settings":{"allow_targets":["172.16.0.0/12"]}})");
+  answer(200, R"({"monitors":[{"name":"Shop","url":"http://10.0.0.5:80/x"},)"
+              R"({"name":"NAS","url":"http://nas.lan/"},{"name":"Both","url":"http://both.lan"},)"
+              R"({"name":"Public","url":"https://1.1.1.1/"},{"name":"Gone","url":"http://x.lan"},)"
+              R"({"name":"Never","url":"http://127.0.0.1/"}]})");
+  BOOST_TEST(run("settings set allow_targets 172.16.0.0/12") == 0);
+  BOOST_TEST(latest_request() == "GET /api/monitors?limit=100&offset=0");
+  BOOST_TEST(out.str() == "allow_targets is 172.16.0.0/12\n");
+  BOOST_TEST(err.str() ==
+             "hint: no check reaches Shop (10.0.0.5), NAS (192.168.1.10) any more; this opens the "
+             "ranges again: statushivectl settings set allow_targets +10.0.0.0/8,192.168.1.10\n");
 }
 
 BOOST_AUTO_TEST_CASE(whoever_requires_the_anon_key_is_told_that_it_is_needed_from_now_on) {
@@ -83,8 +122,8 @@ BOOST_AUTO_TEST_CASE(a_wrong_name_or_value_is_a_usage_error_that_says_what_is_ri
       "error: set default_plan: default_plan is free, pro, pro_plus, unlimited, not 'gold'\n");
   BOOST_TEST(run("settings set allow_targets 10.0.0.0/8,,10.0.0.1") == 2);
   BOOST_TEST(err.str() ==
-             "error: set allow_targets: allow_targets is a list such as A,B or '', not "
-             "'10.0.0.0/8,,10.0.0.1'\n");
+             "error: set allow_targets: allow_targets is a list such as A,B or '', or +C "
+             "to add to it, not '10.0.0.0/8,,10.0.0.1'\n");
   for (const auto* number : {"0", "4", "02", "two"}) {
     BOOST_TEST(run_words({"settings", "set", "replication_factor", number}) == 2);
     BOOST_TEST(err.str() == "error: set replication_factor: replication_factor is 1 to 3, not '" +

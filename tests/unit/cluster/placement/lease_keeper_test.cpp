@@ -27,9 +27,12 @@ struct fixture {
   std::shared_ptr<cluster::work_inbox> inbox = std::make_shared<cluster::work_inbox>();
   cluster::lease_keeper keeper{questions, lease, inbox};
   std::vector<cluster::questions::respond> asked;
+  cluster::node_troubles troubles;
+  std::string told;  ///< With the latest question.
 
   fixture() {
-    questions.serve(question::lease, [this](node_id, const std::string&, auto answer) {
+    questions.serve(question::lease, [this](node_id, const std::string& body, auto answer) {
+      told = body;
       asked.push_back(std::move(answer));
     });
   }
@@ -39,7 +42,7 @@ struct fixture {
       clock.advance(50ms);
       questions.tick();
       inbox->work_off();
-      keeper.tick(clock.steady_now(), leader, 3s);
+      keeper.tick(clock.steady_now(), leader, 3s, troubles);
     }
   }
   void answer(const result<std::string>& what) {
@@ -89,6 +92,18 @@ BOOST_AUTO_TEST_CASE(who_is_refused_asks_again_soon_but_not_at_once) {
   BOOST_TEST(keeper.missed() >= 5u);
   BOOST_TEST(keeper.missed() <= 12u);
   BOOST_TEST(!is_held());
+}
+
+BOOST_AUTO_TEST_CASE(each_question_tells_what_is_wrong_with_the_node) {
+  pass(50ms);
+  BOOST_TEST(told == "");
+  answer(cluster::encode_lease(3s));
+  troubles = {{"cannot look up names", "look at its resolver", true}, {"is slow", "", false}};
+  pass(2s);
+  BOOST_TEST((cluster::decode_node_troubles(told).value() == troubles));
+  BOOST_TEST(!cluster::decode_node_troubles("x").has_value());
+  troubles.assign(17, {"is slow", "", false});
+  BOOST_TEST(!cluster::decode_node_troubles(cluster::encode(troubles)).has_value());
 }
 
 BOOST_AUTO_TEST_CASE(without_a_leader_nobody_is_asked) {

@@ -171,16 +171,54 @@ BOOST_AUTO_TEST_CASE(a_rolling_restart_leaves_no_shard_without_an_owner) {
   BOOST_TEST(f.totals().take_overs == 0u);
 }
 
-BOOST_AUTO_TEST_CASE(a_node_that_steps_aside_owns_nothing_until_it_is_back) {
+BOOST_AUTO_TEST_CASE(a_node_that_sees_nothing_owns_nothing_until_it_does) {
   steward_fixture f;
   f.form(3);
   auto& whom = f.follower();
-  whom.steward().step_aside(true);
+  const cluster::node_troubles blind{{"cannot look up names", "mend its resolver", true}};
+  whom.steward().report(blind);
   BOOST_TEST(f.all.comes_true([&] { return f.owned_by(whom.id()) == 0u; }, 5s));
+  BOOST_TEST((f.all.leader()->steward().troubles()[whom.id()] == blind));
   f.all.time.run_for(2min);
   BOOST_TEST(f.owned_by(whom.id()) == 0u);
-  whom.steward().step_aside(false);
+  BOOST_TEST(f.are_all_owned());
+  whom.steward().report({});
   BOOST_TEST(f.all.comes_true([&] { return f.owned_by(whom.id()) >= 4u; }, 2min));
+  BOOST_TEST(!f.all.leader()->steward().troubles().contains(whom.id()));
+}
+
+BOOST_AUTO_TEST_CASE(a_leader_that_sees_nothing_goes_on_leading_and_owns_nothing) {
+  steward_fixture f;
+  f.form(3);
+  auto& leader = *f.all.leader();
+  leader.steward().report({{"has a full disk", "make room", true}});
+  BOOST_TEST(f.all.comes_true([&] { return f.owned_by(leader.id()) == 0u; }, 5s));
+  BOOST_TEST(f.all.leader() == &leader);
+}
+
+BOOST_AUTO_TEST_CASE(shards_stay_where_they_are_when_no_node_sees_anything) {
+  steward_fixture f;
+  f.form(3);
+  const auto before = f.totals().shards_reassigned;
+  for (const auto& machine : f.all.machines())
+    machine->steward().report({{"cannot look up names", "", true}});
+  f.all.time.run_for(1min);
+  BOOST_TEST(f.are_all_owned());
+  // Those that went to a node that was the last to say so.
+  BOOST_TEST(f.totals().shards_reassigned - before <= 64u);
+  const auto settled = f.totals().shards_reassigned;
+  f.all.time.run_for(1min);
+  BOOST_TEST(f.totals().shards_reassigned == settled);
+}
+
+BOOST_AUTO_TEST_CASE(a_trouble_that_blinds_nobody_moves_nothing) {
+  steward_fixture f;
+  f.form(3);
+  auto& whom = f.follower();
+  const auto owned = f.owned_by(whom.id());
+  whom.steward().report({{"may open 256 files only", "raise the limit", false}});
+  f.all.time.run_for(30s);
+  BOOST_TEST(f.owned_by(whom.id()) == owned);
 }
 
 BOOST_AUTO_TEST_CASE(the_last_node_does_not_wait_for_others) {

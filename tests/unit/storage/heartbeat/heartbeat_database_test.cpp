@@ -10,6 +10,7 @@
 #include <rocksdb/db.h>
 
 #include "heartbeat_fixture.hpp"
+#include "tests/support/virtual_clock.hpp"
 #include "storage/encoding/crc32c.hpp"
 #include "tests/support/storage/faulty_environment.hpp"
 #include "tests/support/temporary_directory.hpp"
@@ -217,6 +218,27 @@ BOOST_FIXTURE_TEST_CASE(the_higher_epoch_wins_whichever_comes_first, in_memory) 
   BOOST_TEST(*recent(*database, 1) == expected, boost::test_tools::per_element());
   BOOST_TEST(all_of(*database, 1) == expected, boost::test_tools::per_element());
   BOOST_TEST(window(*database, 1) == rollup_of(expected));
+}
+
+BOOST_FIXTURE_TEST_CASE(what_a_clock_that_was_ahead_wrote_is_not_the_latest, in_memory) {
+  virtual_clock wall;
+  const auto database = open(directory, env, keep_all(), {.wall = &wall});
+  std::vector<heartbeat> ahead;
+  for (int64_t n = 0; n < 300; ++n)
+    ahead.push_back(up_in_slot(1, 600 + n));
+  append_next(*database, ahead);
+  wall.step_wall(slot_at(900) - wall.now());
+  const auto latest = [&] { return database->history().latest(monitor_1); };
+  BOOST_TEST((latest() == ahead.back()));
+  // It is put right.
+  wall.step_wall(slot_at(3) - wall.now());
+  BOOST_TEST(!latest().has_value());
+  append_next(*database, {up_in_slot(1, 1), down_in_slot(1, 2)});
+  BOOST_TEST((latest() == down_in_slot(1, 2)));
+  const std::vector<heartbeat> shown{down_in_slot(1, 2), up_in_slot(1, 1)};
+  BOOST_TEST(all_of(*database, 1) == shown, boost::test_tools::per_element());
+  const auto from_memory = database->history().recent(monitor_1, timestamp(), 2, true);
+  BOOST_TEST((!from_memory || *from_memory == shown));
 }
 
 BOOST_FIXTURE_TEST_CASE(the_latest_with_data_is_found_again_when_a_higher_epoch_spoils_it,

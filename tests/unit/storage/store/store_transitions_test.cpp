@@ -159,6 +159,9 @@ BOOST_FIXTURE_TEST_CASE(our_own_trouble_takes_no_target_down, founded) {
   BOOST_TEST((applied.outcome.failure().code() == errc::invalid_argument));
   BOOST_TEST(applied.outcome.failure().field() == "reason");
   BOOST_TEST((stored(made.id) == made));
+  // What nodes of released versions proposed is applied as they did.
+  body.reason = failure_reason::blocked_address;
+  BOOST_TEST(apply(by_node(), body).outcome.has_value());
 }
 
 BOOST_FIXTURE_TEST_CASE(a_transition_outside_of_time_is_refused, founded) {

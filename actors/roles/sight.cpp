@@ -1,0 +1,147 @@
+#include "actors/roles/sight.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace statushive::actors {
+namespace {
+
+using enum failure_reason;
+
+/// Longer than that nobody waits for a word about a failure.
+constexpr std::chrono::seconds patience_max{10};
+
+bool is_lookup_failure(failure_reason reason) {
+  return reason >= dns_nxdomain && reason <= dns_failed;
+}
+
+bool is_public(const ip_address& address) {
+  return !address_policy().refusal(address);
+}
+
+std::string host_of(const checks::check_request& request) {
+  const auto target = parse_url(request.url);
+  return target ? target->host : std::string();
+}
+
+}  // namespace
+
+std::optional<sense> sight::sense_of(failure_reason reason,
+                                     const std::optional<ip_address>& address) {
+  if (is_lookup_failure(reason)) return sense::names;
+  if (address) return is_public(*address) ? sense::internet : sense::private_networks;
+  if (reason == network_unreachable) return sense::names;
+  return {};
+}
+
+bool sight::is_ours_by_default(failure_reason reason) {
+  return reason == network_unreachable ||
+         (is_lookup_failure(reason) && reason != dns_nxdomain && reason != dns_nodata);
+}
+
+std::deque<sight::landmark>::iterator sight::find(const checks::check_request& request) {
+  return std::ranges::find_if(landmarks_,
+                              [&](const landmark& one) { return one.request.url == request.url; });
+}
+
+void sight::note(const checks::check_request& request, const checks::check_outcome& found) {
+  if (found.result == check_result::up && found.address)
+    remember(request, found.address, found.is_looked_up);
+}
+
+void sight::remember(const checks::check_request& request, const std::optional<ip_address>& address,
+                     bool is_looked_up) {
+  if (const auto known = find(request); known != landmarks_.end()) {
+    known->address = address;
+    std::rotate(landmarks_.begin(), known, known + 1);
+    return;
+  }
+  if (landmarks_.size() >= landmarks_max) landmarks_.pop_back();
+  auto& fresh = landmarks_.emplace_front(request, host_of(request), address, is_looked_up);
+  fresh.request.timeout = std::min<std::chrono::milliseconds>(request.timeout, patience_max);
+  fresh.request.looks_up_anew = true;
+}
+
+void sight::forget(const checks::check_request& failed) {
+  if (const auto known = find(failed); known != landmarks_.end()) landmarks_.erase(known);
+}
+
+std::vector<checks::check_request> sight::look(sense with, const failed_check& because,
+                                               testimony of_others) {
+  if (is_blind(with)) return {};
+  auto chosen = choose(with, &because);
+  // Others reach it, so it is as good a landmark as any.
+  const bool is_reached = of_others == testimony::contradicted;
+  if (is_reached) remember(because.request, because.address, true);
+  const bool is_ours = is_reached || (of_others == testimony::none &&
+                                      is_ours_by_default(because.reason) &&
+                                      find(because.request) != landmarks_.end());
+  auto& eye = eye_of(with);
+  if (chosen.empty() && is_ours) eye.blinded_by = because.reason;
+  eye.has_compared = false;
+  eye.open = chosen.size();
+  return chosen;
+}
+
+std::vector<checks::check_request> sight::look_again(sense with) {
+  auto chosen = choose(with, nullptr);
+  eye_of(with).open = chosen.size();
+  return chosen;
+}
+
+/// Those of one machine count once. The chosen ones go to the end, so that the next look takes
+/// others.
+std::vector<checks::check_request> sight::choose(sense with, const failed_check* because) {
+  const auto own_host = because != nullptr ? host_of(because->request) : std::string();
+  std::vector<landmark> chosen;
+  for (auto one = landmarks_.begin();
+       one != landmarks_.end() && chosen.size() < landmarks_of_look;) {
+    const auto is_same = [&](const std::string& host, const std::optional<ip_address>& address) {
+      return one->host == host || (with != sense::names && one->address == address);
+    };
+    const bool is_fit = with == sense::names ? one->is_looked_up
+                                             : sense_of(none, one->address) == with;
+    if (!is_fit || (because != nullptr && is_same(own_host, because->address)) ||
+        std::ranges::any_of(chosen,
+                            [&](const auto& other) { return is_same(other.host, other.address); })) {
+      ++one;
+      continue;
+    }
+    chosen.push_back(std::move(*one));
+    one = landmarks_.erase(one);
+  }
+  std::vector<checks::check_request> requests;
+  for (auto& one : chosen) {
+    requests.push_back(one.request);
+    landmarks_.push_back(std::move(one));
+  }
+  return requests;
+}
+
+bool sight::learn(sense with, const checks::check_outcome& found) {
+  auto& eye = eye_of(with);
+  if (eye.open == 0) return false;
+  --eye.open;
+  const bool is_reached = with == sense::names ? found.address.has_value()
+                                               : found.result == check_result::up ||
+                                                     found.status_code.has_value();
+  if (is_reached) {
+    ++eye.seen;
+  } else if (found.result == check_result::down || found.reason == network_unreachable) {
+    ++eye.missed;
+    eye.missed_by = found.reason;
+  }
+  if (eye.open > 0) return false;
+  const auto [seen, missed] = std::pair(std::exchange(eye.seen, 0), std::exchange(eye.missed, 0));
+  eye.has_compared = seen + missed > 0;
+  if (missed > seen) {
+    eye.blinded_by = eye.missed_by;
+    eye.good_looks = 0;
+  } else if (is_blind(with) && seen > 0 && ++eye.good_looks >= looks_to_recover) {
+    eye.blinded_by = none;
+    eye.good_looks = 0;
+  }
+  return true;
+}
+
+}  // namespace statushive::actors

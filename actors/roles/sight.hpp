@@ -1,0 +1,116 @@
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "actors/checks/check_engine.hpp"
+
+namespace statushive::actors {
+
+/// What a node sees with. Each can be lost without the others.
+enum class sense : uint8_t {
+  names = 0,            ///< DNS servers.
+  internet = 1,         ///< The way to public addresses.
+  private_networks = 2  ///< The way to others, which `allow_targets` opens.
+};
+inline constexpr size_t senses = 3;
+
+/// A check that failed, as far as it tells with which sense.
+struct failed_check {
+  checks::check_request request;
+  failure_reason reason = failure_reason::none;
+  std::optional<ip_address> address;  ///< As in the outcome.
+};
+
+/// What other nodes say to a failure.
+enum class testimony : uint8_t {
+  none,
+  shared,       ///< They see it, too.
+  contradicted  ///< They reach the target.
+};
+
+/// Whether this node can see: the one judge of that. A failure that other targets share at the same
+/// moment is the node's own trouble, until somebody else confirms it. So when a check has failed, a
+/// few of the targets that were reached lately, its landmarks, are looked at again. If most of them
+/// fail, too, the node is blind, and looks again until it has seen most of them twice in a row.
+///
+/// Landmarks on the failed target's own machine say nothing: several sites on one server that is
+/// gone are an outage. No CAF, no clock: pure.
+class sight {
+ public:
+  static constexpr size_t landmarks_max = 32;
+  static constexpr size_t landmarks_of_look = 3;
+  static constexpr uint8_t looks_to_recover = 2;
+
+  /// Nothing where the failure has nothing to do with seeing.
+  [[nodiscard]] static std::optional<sense> sense_of(failure_reason reason,
+                                                     const std::optional<ip_address>& address);
+  /// Without anything to compare with: no server of the target's said so, but perhaps our own.
+  [[nodiscard]] static bool is_ours_by_default(failure_reason reason);
+
+  /// A check ended: a target that it reached is a landmark from now on.
+  void note(const checks::check_request& request, const checks::check_outcome& found);
+
+  /// Begins to look, because a check has failed. What to check now, each once; nothing if is_blind()
+  /// is the answer already. REQUIRES: is_looking(with) is false
+  [[nodiscard]] std::vector<checks::check_request> look(sense with, const failed_check& because,
+                                                        testimony of_others);
+  /// The failure was the target's: it is no landmark.
+  void forget(const checks::check_request& failed);
+  /// Looks again while the node is blind. As above.
+  [[nodiscard]] std::vector<checks::check_request> look_again(sense with);
+  /// What one of these checks found. True when it was the last that mattered: is_blind() is the
+  /// answer.
+  [[nodiscard]] bool learn(sense with, const checks::check_outcome& found);
+
+  /// Whether the latest look had anything to look at.
+  [[nodiscard]] bool has_compared(sense with) const { return eye_of(with).has_compared; }
+  [[nodiscard]] bool is_looking(sense with) const { return eye_of(with).open > 0; }
+  [[nodiscard]] bool is_blind(sense with) const {
+    return eye_of(with).blinded_by != failure_reason::none;
+  }
+  /// `none` while the node sees.
+  [[nodiscard]] failure_reason blinded_by(sense with) const { return eye_of(with).blinded_by; }
+
+ private:
+  struct landmark {
+    checks::check_request request;
+    std::string host;
+    std::optional<ip_address> address;
+    bool is_looked_up = false;
+  };
+  struct eye {
+    size_t open = 0;  ///< Checks of the look that goes on.
+    size_t seen = 0;
+    size_t missed = 0;
+    failure_reason missed_by = failure_reason::none;
+    failure_reason blinded_by = failure_reason::none;
+    uint8_t good_looks = 0;
+    bool has_compared = false;
+  };
+
+  void remember(const checks::check_request& request, const std::optional<ip_address>& address,
+                bool is_looked_up);
+  [[nodiscard]] std::deque<landmark>::iterator find(const checks::check_request& request);
+  [[nodiscard]] std::vector<checks::check_request> choose(sense with, const failed_check* because);
+  [[nodiscard]] eye& eye_of(sense with) { return eyes_.at(static_cast<size_t>(with)); }
+  [[nodiscard]] const eye& eye_of(sense with) const { return eyes_.at(static_cast<size_t>(with)); }
+
+  std::deque<landmark> landmarks_;  ///< The latest first.
+  std::array<eye, senses> eyes_;
+};
+
+}  // namespace statushive::actors
+
+namespace statushive {
+template <>
+inline constexpr auto names_of_enum<actors::sense> =
+    names_table<actors::sense>({{actors::sense::names, "names"},
+                                {actors::sense::internet, "internet"},
+                                {actors::sense::private_networks, "private_networks"}});
+}  // namespace statushive

@@ -1,0 +1,27 @@
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "proto/vocabulary/result.hpp"
+
+namespace statushive::cluster {
+
+/// What is wrong with a node itself, as it tells the leader with each question for its lease.
+struct node_trouble {
+  std::string what;          ///< Follows the node's name: "cannot look up names".
+  std::string remedy;        ///< What an operator can do about it.
+  bool is_blinding = false;  ///< Its checks have no data: others should have its shards.
+  friend bool operator==(const node_trouble&, const node_trouble&) = default;
+};
+using node_troubles = std::vector<node_trouble>;
+
+[[nodiscard]] bool is_blinding(const node_troubles& all);
+
+/// Empty for none, which is what nodes of released versions send.
+[[nodiscard]] std::string encode(const node_troubles& all);
+/// Errors: corruption.
+[[nodiscard]] result<node_troubles> decode_node_troubles(std::string_view bytes);
+
+}  // namespace statushive::cluster
