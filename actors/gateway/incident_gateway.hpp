@@ -57,6 +57,9 @@ class incident_gateway {
   /// Answers with the incident and the one new update.
   virtual void add_update(const caller& who, const incident_id& id, incident_note note,
                           reply<incident_report> answer) = 0;
+  /// Whether it is on none of the status pages that the account has: who opened it for people to
+  /// see it wants to know. False where that cannot be read.
+  [[nodiscard]] virtual bool is_hidden(const incident& which) const = 0;
 };
 
 }  // namespace statushive

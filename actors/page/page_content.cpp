@@ -121,11 +121,8 @@ class public_words {
 
 void add_figures(const monitor_figures& figures, bool shows_response_times, public_monitor& to) {
   to.days = figures.days;
-  to.uptime_24h_basis_points = figures.uptime_24h_basis_points;
-  to.uptime_7d_basis_points = figures.uptime_7d_basis_points;
-  to.uptime_30d_basis_points = figures.uptime_30d_basis_points;
-  to.uptime_90d_basis_points = figures.uptime_90d_basis_points;
-  if (!shows_response_times) return;
+  to.past = figures.past;
+  if (!shows_response_times) return to.past.hide_response_times();
   to.response_ms = figures.response_ms;
   to.responses = figures.responses;
 }
@@ -187,21 +184,27 @@ overall_status overall_of(const std::vector<public_monitor>& monitors,
   size_t degraded = 0;
   size_t down = 0;
   size_t maintained = 0;
+  size_t paused = 0;
   for (const auto& one : monitors) {
     up += one.state == monitor_state::up;
     degraded += one.state == monitor_state::degraded;
     down += one.state == monitor_state::down;
     maintained += one.state == monitor_state::maintenance;
+    paused += one.state == monitor_state::paused;
   }
-  const bool is_critical = std::any_of(open.begin(), open.end(), [](const incident_report& one) {
-    return one.incident.spec.severity == incident_severity::critical;
-  });
+  const auto is_any = [&](incident_severity severity) {
+    return std::ranges::any_of(
+        open, [&](const incident_report& one) { return one.incident.spec.severity == severity; });
+  };
   const auto known = up + degraded + down + maintained;
-  if (is_critical || (down > 0 && down == known)) return overall_status::major_outage;
-  if (down > 0) return overall_status::partial_outage;
+  if (is_any(incident_severity::critical) || (down > 0 && down == known)) {
+    return overall_status::major_outage;
+  }
+  if (is_any(incident_severity::major) || down > 0) return overall_status::partial_outage;
   if (degraded > 0 || !open.empty()) return overall_status::degraded;
   if (maintained > 0) return overall_status::maintenance;
-  return up > 0 ? overall_status::operational : overall_status::unknown;
+  if (up > 0) return overall_status::operational;
+  return paused > 0 && paused == monitors.size() ? overall_status::paused : overall_status::unknown;
 }
 
 }  // namespace statushive::actors

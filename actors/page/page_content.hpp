@@ -14,8 +14,8 @@ class table_reader;
 
 namespace statushive::actors {
 
-/// Incidents that were resolved in this time are shown.
-inline constexpr std::chrono::days past_incidents_shown{14};
+/// Incidents that were resolved in this time are shown: each red bar leads to its incident.
+inline constexpr std::chrono::days past_incidents_shown{public_days_shown};
 /// The latest of each kind.
 inline constexpr size_t past_incidents_max = 100;
 inline constexpr size_t open_incidents_max = 100;

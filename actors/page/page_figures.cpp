@@ -38,7 +38,7 @@ class measurement {
                                            const monitor_figures* known) const {
     monitor_figures figures;
     if (auto read = read_days(number, known, figures.days); !read) return read.failure();
-    if (auto read = read_uptimes(number, figures); !read) return read.failure();
+    if (auto read = read_past(number, figures); !read) return read.failure();
     if (auto read = read_responses(number, figures); !read) return read.failure();
     return figures;
   }
@@ -87,19 +87,13 @@ class measurement {
     return transitions_(number, storage::transitions_per_monitor_max);
   }
 
-  result<void> read_uptimes(monitor_number number, monitor_figures& to) const {
-    constexpr std::chrono::hours day{24};
-    const std::pair<std::chrono::hours, std::optional<uint32_t>*> windows[] = {
-        {day, &to.uptime_24h_basis_points},
-        {7 * day, &to.uptime_7d_basis_points},
-        {30 * day, &to.uptime_30d_basis_points},
-        {90 * day, &to.uptime_90d_basis_points}};
-    for (const auto& [window, uptime] : windows) {
-      const auto span = hours_of_window(window, oldest_, now_);
+  result<void> read_past(monitor_number number, monitor_figures& to) const {
+    for (size_t i = 0; i < public_window_days.size(); ++i) {
+      const auto span = hours_of_window(public_window_days[i], oldest_, now_);
       if (!span.hours) continue;
       const auto counts = history_.counts(number, now_, *span.hours);
       if (!counts) return counts.failure();
-      *uptime = counts->uptime_basis_points();
+      to.past[public_window(i)] = {counts->uptime_basis_points(), counts->average_response_ms()};
     }
     return {};
   }

@@ -26,10 +26,7 @@ struct figure_subject {
 /// What the heartbeats say of a monitor, for a page.
 struct monitor_figures {
   std::vector<public_day> days;  ///< public_days_shown, oldest first.
-  std::optional<uint32_t> uptime_24h_basis_points;
-  std::optional<uint32_t> uptime_7d_basis_points;
-  std::optional<uint32_t> uptime_30d_basis_points;
-  std::optional<uint32_t> uptime_90d_basis_points;
+  public_past past;
   std::optional<uint32_t> response_ms;
   std::vector<public_response> responses;
 };

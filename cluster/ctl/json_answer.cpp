@@ -127,6 +127,7 @@ result<void> print_answer(context& with, const std::string& body, const renderer
     with.io.out << body << '\n';
   } else {
     with.io.out << render(*answer);
+    if (const auto hint = text_of(*answer, "hint"); !hint.empty()) advise(with.io, hint);
   }
   return {};
 }

@@ -32,6 +32,10 @@ void to_pb(const rollup& value, pb::Rollup& message) {
   message.set_response_ms_sum(value.response_ms_sum);
   message.set_response_ms_min(value.response_ms_min);
   message.set_response_ms_max(value.response_ms_max);
+  message.set_timed(value.timed);
+  message.set_timed_good(value.timed_good);
+  message.set_timed_ms(value.timed_ms);
+  message.set_good_ms(value.good_ms);
 }
 
 rollup from_pb(const pb::Rollup& message) {
@@ -41,7 +45,11 @@ rollup from_pb(const pb::Rollup& message) {
           message.no_data(),
           message.response_ms_sum(),
           message.response_ms_min(),
-          message.response_ms_max()};
+          message.response_ms_max(),
+          message.timed(),
+          message.timed_good(),
+          message.timed_ms(),
+          message.good_ms()};
 }
 
 /// What the calls require of their arguments.

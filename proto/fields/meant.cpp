@@ -70,7 +70,8 @@ std::optional<json_value> meant_choice(std::span<const std::string_view> choices
 
 std::string meant_text(const field& about, std::string_view typed) {
   if (about.is_secret) return std::string(typed);
-  const auto text = trimmed(typed);
+  const auto plain = plain_text(typed);
+  const auto text = trimmed(plain);
   switch (about.form) {
     case text_form::label:
     case text_form::lines: return std::string(text);

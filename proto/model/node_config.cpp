@@ -92,6 +92,20 @@ result<void> assign_trusted_proxy(node_config& config, texts values) {
   return {};
 }
 
+result<void> assign_public_url(node_config& config, texts values) {
+  std::string_view url = values.back();
+  while (url.ends_with('/'))
+    url.remove_suffix(1);
+  // It goes into links as it stands.
+  if (!url.empty() &&
+      (!parse_url(url) || url.find_first_of("?#@&<>\"' ") != std::string_view::npos)) {
+    return error(errc::invalid_argument, "invalid_option",
+                 "'" + values.back() + "' is no http or https URL without query");
+  }
+  config.public_url = url;
+  return {};
+}
+
 shown allow_target_of(const node_config& config) {
   if (!config.allow_target) return {};
   return texts_of(*config.allow_target);
@@ -152,9 +166,14 @@ constexpr std::array options = {
                     return std::vector{std::string(name_of(*c.default_plan))};
                   }},
     config_option{"trusted-proxy", "CIDR",
-                  "address range of proxies whose X-Forwarded-For counts; repeatable",
+                  "address range of proxies whose X-Forwarded-For, -Host and -Prefix count; "
+                  "repeatable",
                   "127.0.0.0/8", true, assign_trusted_proxy,
                   [](const node_config& c) -> shown { return texts_of(c.trusted_proxy); }},
+    config_option{"public-url", "URL",
+                  "where others reach the API and pages; without it each request says it",
+                  "https://example.com/uptime", false, assign_public_url,
+                  text_of<&node_config::public_url>},
     config_option{"log-level", "LEVEL", "trace, debug, info, warn, error", "info", false,
                   assign_log_level,
                   [](const node_config& c) -> shown {

@@ -39,7 +39,11 @@ struct node_config {
   std::optional<endpoint> cluster;
   std::optional<endpoint> join;  ///< A member of the cluster that it joins at its first start.
   std::string join_token;        ///< For that; never printed.
-  /// Whose X-Forwarded-For says where a request came from; at most trusted_proxies_max.
+  /// Where people and programs outside reach the API and pages, without a slash at its end; empty:
+  /// each request says it.
+  std::string public_url;
+  /// Whose X-Forwarded headers say where a request came from and went to; at most
+  /// trusted_proxies_max.
   std::vector<cidr> trusted_proxy;
   // Settings of the cluster: absent leaves the cluster's value as it is.
   std::optional<std::vector<cidr>> allow_target;

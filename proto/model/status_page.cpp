@@ -10,6 +10,28 @@
 namespace statushive {
 namespace {
 
+constexpr row spec_rows[] = {
+    {1, at<&status_page_spec::name>},
+    {2, at<&status_page_spec::slug>},
+    {3, at<&status_page_spec::theme>},
+    {4, at<&status_page_spec::is_public>},
+    {5, at<&status_page_spec::monitors>},
+    {6, at<&status_page_spec::groups>},
+    {7, at<&status_page_spec::description>},
+    {8, at<&status_page_spec::logo>},
+    {9, at<&status_page_spec::accent_color>},
+    {10, at<&status_page_spec::time_zone>},
+    {11, at<&status_page_spec::language>},
+    {12, at<&status_page_spec::domains>},
+    {13, at<&status_page_spec::password_hash>},
+    {14, at<&status_page_spec::shows_response_times>},
+    {15, at<&status_page_spec::is_indexed>},
+    {16,
+     at<&status_page_spec::is_frameable>,
+     {},
+     {.how = storing::unless_default, .since_level = 3}},
+};
+
 constexpr size_t group_id_bytes_max = 64;
 constexpr size_t time_zone_bytes_max = 64;
 constexpr size_t domain_bytes_max = 253;  // RFC 1035, 2.3.4, without the root's dot.
@@ -193,13 +215,7 @@ const record& page_logo::rows() {
   return record::numbered<"page logo", &page_logo::media_type, &page_logo::bytes>();
 }
 const record& status_page_spec::rows() {
-  return record::numbered<
-      "status page", &status_page_spec::name, &status_page_spec::slug, &status_page_spec::theme,
-      &status_page_spec::is_public, &status_page_spec::monitors, &status_page_spec::groups,
-      &status_page_spec::description, &status_page_spec::logo, &status_page_spec::accent_color,
-      &status_page_spec::time_zone, &status_page_spec::language, &status_page_spec::domains,
-      &status_page_spec::password_hash, &status_page_spec::shows_response_times,
-      &status_page_spec::is_indexed>();
+  return record::of<status_page_spec, spec_rows, "status page">();
 }
 bool is_slug(std::string_view text) {
   return text.size() >= slug_bytes_min && text.size() <= slug_bytes_max &&

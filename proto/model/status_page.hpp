@@ -80,7 +80,8 @@ struct status_page_spec {
   std::vector<std::string> domains;  ///< Host names in lower case, unique in the cluster.
   std::string password_hash;         ///< Argon2id; empty: no password is asked for.
   bool shows_response_times = true;
-  bool is_indexed = true;  ///< Whether search engines may list it.
+  bool is_indexed = true;    ///< Whether search engines may list it.
+  bool is_frameable = true;  ///< Whether other sites may show it in a frame.
 
   static const record& rows();
   friend bool operator==(const status_page_spec&, const status_page_spec&) = default;

@@ -22,6 +22,10 @@ constexpr std::string_view unseen[] = {" ",      "\t",     "\n",     "\r",     "
                                        "\u2004", "\u2005", "\u2006", "\u2007", "\u2008", "\u2009",
                                        "\u200a", "\u200b", "\u200e", "\u200f", "\u2028", "\u2029",
                                        "\u202a", "\u202f", "\u205f", "\u2060", "\u3000", "\ufeff"};
+/// U+FFFE and U+FFFF.
+bool is_noncharacter(std::string_view character) {
+  return character == "\xef\xbf\xbe" || character == "\xef\xbf\xbf";
+}
 
 result<void> validate_characters(const std::string& field, std::string_view text,
                                  size_t characters_max) {
@@ -34,7 +38,47 @@ result<void> validate_characters(const std::string& field, std::string_view text
   return {};
 }
 
+/// The bytes of the escape sequence at the front; 0 where there is none.
+size_t escape_sequence_bytes(std::string_view text) {
+  if (text.size() < 2 || text[0] != '\x1b') return 0;
+  const auto is_between = [](char c, char first, char last) { return c >= first && c <= last; };
+  size_t end = 2;
+  if (text[1] == '[') {
+    while (end < text.size() && is_between(text[end], ' ', '?'))
+      ++end;
+    return end < text.size() && is_between(text[end], '@', '~') ? end + 1 : end;
+  }
+  if (text[1] != ']') return is_between(text[1], '0', '~') ? 2 : 0;
+  // The title of a window or the target of a link: up to a bell or `ESC \`.
+  const auto bell = text.find_first_of("\a\x1b\n", end);
+  if (bell == std::string_view::npos || text[bell] == '\n') return 2;
+  return text[bell] == '\a' ? bell + 1 : bell + (text.substr(bell).starts_with("\x1b\\") ? 2 : 0);
+}
+
 }  // namespace
+
+std::string plain_text(std::string_view text) {
+  const auto may_go = [](unsigned char c) { return c < 0x20 || c == 0x7f || c == 0xef; };
+  if (std::ranges::none_of(text, may_go)) return std::string(text);
+  std::string plain;
+  plain.reserve(text.size());
+  while (!text.empty()) {
+    if (const auto escape = escape_sequence_bytes(text); escape > 0) {
+      text.remove_prefix(escape);
+      continue;
+    }
+    const auto character = text.substr(0, std::max<size_t>(utf8_character_bytes(text), 1));
+    const char c = character[0];
+    if (c == '\v' || c == '\f') {
+      plain += '\n';
+    } else if (c == '\n' || c == '\r' || c == '\t' ||
+               !(has_control_characters(character) || is_noncharacter(character))) {
+      plain += character;
+    }
+    text.remove_prefix(character.size());
+  }
+  return plain;
+}
 
 size_t utf8_character_bytes(std::string_view text) {
   if (text.empty()) return 0;

@@ -32,6 +32,12 @@ namespace statushive {
 /// Whether any byte is an ASCII control character.
 [[nodiscard]] bool has_control_characters(std::string_view text);
 
+/// Pasted text as people meant it: colours and other escape sequences of terminals (ECMA-48, 5.4
+/// and 5.6), control characters, and the code points that XML cannot have (XML 1.0, 2.2) are left
+/// out; a vertical tab, as which office programs copy a line's end, and a form feed become a line
+/// break. REQUIRES: text is UTF-8
+[[nodiscard]] std::string plain_text(std::string_view text);
+
 /// Whether `text` can name something: UTF-8 of 1 to `characters_max` characters, none of them a
 /// control character. Errors: invalid_argument at `field`.
 [[nodiscard]] result<void> validate_label(std::string field, std::string_view text,

@@ -232,8 +232,8 @@ class running_node final : public node {
                    "the system gives no thread or file descriptor for checks");
     }
     monitoring_->run({*control_, *database_, *writer_, *engine_, &pages_,
-                      [](const public_page& page) { return render(page); }, &cluster_->heartbeats(),
-                      cluster_->neighbours()});
+                      [this](const public_page& page) { return render(page, config_.public_url); },
+                      &cluster_->heartbeats(), cluster_->neighbours()});
     return {};
   }
 
@@ -293,6 +293,7 @@ class running_node final : public node {
                            gateways_->events()};
     const api_options options{.limits = limits_,
                               .trusted_proxies = config_.trusted_proxy,
+                              .public_url = config_.public_url,
                               .metrics = [this] { return metrics_->text(); },
                               .log = log};
     const auto observe = [this](http::method asked, std::string_view route, int status,

@@ -57,8 +57,8 @@ class page_writer {
             "content=\"light dark\">\n<title>" +
             escaped(title) + "</title>\n<meta name=\"description\" content=\"" +
             escaped(words_(introduction_sentence())) +
-            "\">\n<link rel=\"alternate\" hreflang=\"en\" href=\"/en/docs\">\n"
-            "<link rel=\"alternate\" hreflang=\"fr\" href=\"/fr/docs\">\n"
+            "\">\n<link rel=\"alternate\" hreflang=\"en\" href=\"../en/docs\">\n"
+            "<link rel=\"alternate\" hreflang=\"fr\" href=\"../fr/docs\">\n"
             "<link rel=\"icon\" type=\"image/svg+xml\" href=\"" +
             std::string(icon) + "\">\n<style>" + std::string(style_sheet()) +
             "</style>\n</head>\n<body id=\"top\">\n";
@@ -66,14 +66,14 @@ class page_writer {
 
   void add_top() {
     const auto* other = is_french()
-                            ? "<a href=\"/en/docs\" hreflang=\"en\" lang=\"en\">English</a>"
-                            : "<a href=\"/fr/docs\" hreflang=\"fr\" lang=\"fr\">Français</a>";
+                            ? "<a href=\"../en/docs\" hreflang=\"en\" lang=\"en\">English</a>"
+                            : "<a href=\"../fr/docs\" hreflang=\"fr\" lang=\"fr\">Français</a>";
     out_ += "<a class=\"skip\" href=\"#content\">" + escaped(words_("Skip to the content")) +
             "</a>\n<header class=\"top\">\n<a class=\"brand\" href=\"#top\">" + std::string(mark) +
             "<span>StatusHive <small>API " + escaped(version_) +
             "</small></span></a>\n<nav aria-label=\"" + escaped(words_("Formats and languages")) +
-            "\"><a href=\"/openapi.json\">OpenAPI</a><a href=\"/llms.txt\">llms.txt</a>" + other +
-            "</nav>\n</header>\n";
+            "\"><a href=\"../openapi.json\">OpenAPI</a><a href=\"../llms.txt\">llms.txt</a>" +
+            other + "</nav>\n</header>\n";
   }
 
   void add_side() {

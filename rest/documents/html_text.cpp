@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "proto/vocabulary/text.hpp"
+
 namespace statushive::rest {
 namespace {
 
@@ -49,7 +51,7 @@ std::string open_text_html(std::string_view text) {
 std::string escaped(std::string_view text) {
   std::string out;
   out.reserve(text.size());
-  for (const char c : text) {
+  for (const char c : plain_text(text)) {
     switch (c) {
       case '&': out += "&amp;"; break;
       case '<': out += "&lt;"; break;

@@ -5,7 +5,8 @@
 
 namespace statushive::rest {
 
-/// Text as it stands in HTML, also inside of attributes' quotes.
+/// Text as it stands in HTML, XML and SVG, also inside of attributes' quotes: what none of them may
+/// hold is left out, because one such character ends a whole document for its readers.
 [[nodiscard]] std::string escaped(std::string_view text);
 /// Code as HTML, which may be broken after its slashes and underscores.
 [[nodiscard]] std::string code_html(std::string_view code);

@@ -8,6 +8,7 @@
 
 #include "proto/model/command.hpp"
 #include "proto/vocabulary/text.hpp"
+#include "rest/documents/documents.hpp"
 #include "rest/documents/examples.hpp"
 #include "rest/documents/names.hpp"
 #include "rest/documents/prose.hpp"
@@ -366,7 +367,7 @@ std::string openapi_of(const outline& routes, std::string_view version) {
                          {"info", json::object{{"title", "StatusHive API"},
                                                {"version", version},
                                                {"summary", introduction_sentence()}}},
-                         {"servers", json::array{json::object{{"url", "/"}}}},
+                         {"servers", json::array{json::object{{"url", std::string(origin_mark)}}}},
                          {"tags", std::move(tags)},
                          {"paths", std::move(paths)},
                          {"components", json::object{{"schemas", std::move(named)},

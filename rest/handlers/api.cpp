@@ -10,6 +10,7 @@
 #include "rest/handlers/backup_handler.hpp"
 #include "rest/handlers/cluster_handler.hpp"
 #include "rest/handlers/conventions/cors.hpp"
+#include "rest/handlers/conventions/page_visit.hpp"
 #include "rest/handlers/conventions/serving.hpp"
 #include "rest/handlers/document_handler.hpp"
 #include "rest/handlers/event_handler.hpp"
@@ -29,6 +30,10 @@
 
 namespace statushive::rest {
 namespace {
+
+outside_address outside_of(const api_options& options) {
+  return {options.public_url, options.trusted_proxies};
+}
 
 /// The one list of all resources. The documents, which are written from it, are not in it.
 std::vector<api_route> resource_routes(const api_gateways& gateways, const api_options& options) {
@@ -50,7 +55,7 @@ std::vector<api_route> resource_routes(const api_gateways& gateways, const api_o
   add(cluster_routes(gateways.cluster));
   add(storage_routes(gateways.storage));
   add(backup_routes(gateways.backups));
-  add(public_page_routes({gateways.public_pages, gateways.sessions}));
+  add(public_page_routes({gateways.public_pages, gateways.sessions, outside_of(options)}));
   add(badge_routes(gateways.public_pages));
   add(health_routes(gateways.cluster));
   add(metrics_routes(options.metrics));
@@ -67,7 +72,7 @@ std::vector<http::route> api_routes(const api_gateways& gateways, const api_opti
                                                         .trusted_proxies = options.trusted_proxies,
                                                         .log = options.log});
   auto declared = resource_routes(gateways, options);
-  auto documents = document_routes(declared);
+  auto documents = document_routes(declared, outside_of(options));
   std::move(documents.begin(), documents.end(), std::back_inserter(declared));
   std::vector<http::route> routes;
   for (auto& one : declared)
@@ -90,6 +95,7 @@ http::server::answer_filter api_filter(const settings_gateway& settings, request
              const http::request& asked, std::string_view route, std::chrono::nanoseconds took,
              http::response& answer) {
     if (observe) observe(asked.method, route, answer.status, took);
+    if (route.empty()) greet_browser(asked, answer);
     if (const auto current = settings.current()) add_cors_headers(*current, asked, answer);
   };
 }

@@ -51,8 +51,9 @@ struct api_gateways {
 
 struct api_options {
   request_limits& limits;  ///< Outlives the routes.
-  /// Whose X-Forwarded-For says where a request came from.
+  /// Whose X-Forwarded headers say where a request came from and went to.
   std::vector<cidr> trusted_proxies = {};
+  std::string public_url = {};  ///< As in outside_address.
   /// What /metrics shows: on any thread, without blocking.
   std::function<std::string()> metrics;
   api_log log;

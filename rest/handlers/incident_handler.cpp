@@ -26,8 +26,10 @@ void create(incident_gateway& incidents, const api_request& request, const answe
   const auto describe = [](const incident& made) {
     return created_in(all, made.id, made.revision);
   };
-  incidents.create(request.who, *std::move(draft),
-                   to.with<incident>(201, rendering(one_incident_resource()), describe));
+  const auto render_opened = [&incidents](const incident& made) {
+    return render(opened_incident_resource(), {made, incidents.is_hidden(made)});
+  };
+  incidents.create(request.who, *std::move(draft), to.with<incident>(201, render_opened, describe));
 }
 
 void show(incident_gateway& incidents, const api_request& request, const answer& to) {
@@ -83,7 +85,7 @@ std::vector<api_route> incident_routes(incident_gateway& incidents) {
                              .example =
                                  R"({"title":"API Outage","severity":"major",)"
                                  R"("status":"investigating","message":"Looking into it"})"}},
-                 .answer = answering(201, one_incident_resource()),
+                 .answer = answering(201, opened_incident_resource()),
                  .conditions = conditions::idempotency_key,
                  .has_etag = true,
                  .errors = {"missing_field", "not_owner", "too_many_incidents"}},

@@ -271,6 +271,24 @@ const incident_update& only_update(const report& from) {
 constexpr resource_field<incident, nothing> one_incident_table[] = {
     object_field<incident, incident_resource, alone>("incident", "The incident."),
 };
+constexpr resource_field<opened_incident, nothing> opened_table[] = {
+    object_field<opened_incident, incident_resource,
+                 [](const opened_incident& from) { return alone(from.made); }>("incident",
+                                                                               "The incident."),
+    {{.name = "hint",
+      .type = text,
+      .is_nullable = true,
+      .high = 200,
+      .meaning = {"What to do if none of the account's status pages shows it; else null.",
+                  "Que faire si aucune page de statut du compte ne l'affiche ; null sinon."},
+      .example = "null"},
+     [](json_writer& to, const opened_incident& from) {
+       from.is_hidden ? to.value(
+                            "no status page shows it: give it a status_page_id, or "
+                            "affected_monitor_ids that a page has")
+                      : to.null();
+     }},
+};
 constexpr resource_field<report, nothing> report_table[] = {
     object_field<report, incident_with_updates>("incident", "The incident, with its updates."),
 };
@@ -284,6 +302,7 @@ constexpr resource_field<incident_list, nothing> list_table[] = {
     total_field<incident_list, &incident_list::total>(),
 };
 constexpr resource<incident> one_incidents(one_incident_table);
+constexpr resource<opened_incident> opened_incidents(opened_table);
 constexpr resource<report> one_reports(report_table);
 constexpr resource<report> new_updates(new_update_table);
 constexpr resource<incident_list> lists(list_table);
@@ -331,6 +350,9 @@ const resource<nothing, incident_query>& incident_query_resource() {
 }
 const resource<incident>& one_incident_resource() {
   return one_incidents;
+}
+const resource<opened_incident>& opened_incident_resource() {
+  return opened_incidents;
 }
 const resource<incident_report>& incident_report_resource() {
   return one_reports;

@@ -24,6 +24,12 @@ struct incident_input {
   [[nodiscard]] result<incident_draft> draft() const;
 };
 
+/// An incident that somebody just opened.
+struct opened_incident {
+  incident made;
+  bool is_hidden = false;  ///< No status page shows it, although there are some.
+};
+
 /// An incident; the report's updates are left out.
 [[nodiscard]] const resource<incident_report, incident_input>& incident_resource();
 [[nodiscard]] const resource<incident_update, incident_note>& incident_update_resource();
@@ -33,6 +39,8 @@ struct incident_input {
 
 /// `{"incident": {...}}`
 [[nodiscard]] const resource<incident>& one_incident_resource();
+/// `{"incident": {...}, "hint"}`
+[[nodiscard]] const resource<opened_incident>& opened_incident_resource();
 /// `{"incident": {..., "incident_updates": [...]}}`
 [[nodiscard]] const resource<incident_report>& incident_report_resource();
 /// `{"update": {...}, "incident": {...}}`. REQUIRES: a report with one update.

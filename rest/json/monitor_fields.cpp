@@ -149,10 +149,10 @@ constexpr resource_field<monitor_statistics, nothing> statistics_table[] = {
       .is_nullable = true,
       .low = 4,
       .high = 6,
-      .meaning = {"Percentage of the checks of the last 30 days that found it up, with two "
-                  "decimals, rounded down; null before the first.",
-                  "Le pourcentage des vérifications des 30 derniers jours qui l'ont trouvé en "
-                  "ligne, à deux décimales, arrondi par défaut ; null avant la première."},
+      .meaning = {"Percentage of the checked time of the last 30 days in which it was up, with "
+                  "two decimals, rounded down; null before the first check.",
+                  "Le pourcentage du temps vérifié des 30 derniers jours où il était en ligne, à "
+                  "deux décimales, arrondi par défaut ; null avant la première vérification."},
       .example = "\"99.95\""},
      [](json_writer& to, const monitor_statistics& from) {
        const auto& share = from.uptime_30d_basis_points;

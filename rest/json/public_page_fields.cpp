@@ -47,6 +47,11 @@ constexpr resource_field<Shown, nothing> share_field(std::string_view name,
           }};
 }
 
+template <public_window Window>
+std::optional<uint32_t> uptime_of(const public_monitor& from) {
+  return from.past[Window].uptime_basis_points;
+}
+
 template <class Shown, auto Of>
 constexpr resource_field<Shown, nothing> number_field(std::string_view name,
                                                       std::string_view meaning,
@@ -127,7 +132,7 @@ constexpr resource_field<public_day, nothing> day_table[] = {
        to.value(std::string_view(rfc3339(from.day)).substr(0, 10));
      }},
     share_field<public_day, &public_day::uptime_basis_points>(
-        "uptime", "Percentage of the day's checks that found it up; null without one."),
+        "uptime", "Percentage of the day's checked time in which it was up; null without one."),
     number_field<public_day, [](const public_day& from) { return from.downtime.count(); }>(
         "downtime_seconds", "For how long its state was `down` on the day.", "240"),
     number_field<public_day, &public_day::checks>("checks", "How many checks had a result.",
@@ -164,16 +169,16 @@ constexpr resource_field<public_monitor, nothing> monitor_table[] = {
       .meaning = {"How it is now."}},
      [](json_writer& to, const public_monitor& from) { to.value(name_of(from.state)); }},
     time_field<public_monitor, &public_monitor::since>("since", "When it came into that state."),
-    share_field<public_monitor, &public_monitor::uptime_24h_basis_points>(
+    share_field<public_monitor, uptime_of<public_window::hours_24>>(
         "uptime_24h",
-        "Percentage of the checks of the last 24 hours that found it up, with two "
-        "decimals, rounded down; null without one."),
-    share_field<public_monitor, &public_monitor::uptime_7d_basis_points>(
-        "uptime_7d", "Likewise of the last 7 days."),
-    share_field<public_monitor, &public_monitor::uptime_30d_basis_points>(
-        "uptime_30d", "Likewise of the last 30 days."),
-    share_field<public_monitor, &public_monitor::uptime_90d_basis_points>(
-        "uptime_90d", "Likewise of the last 90 days."),
+        "Percentage of the checked time of the last 24 hours in which it was up, with two "
+        "decimals, rounded down; null without a check."),
+    share_field<public_monitor, uptime_of<public_window::days_7>>("uptime_7d",
+                                                                  "Likewise of the last 7 days."),
+    share_field<public_monitor, uptime_of<public_window::days_30>>("uptime_30d",
+                                                                   "Likewise of the last 30 days."),
+    share_field<public_monitor, uptime_of<public_window::days_90>>("uptime_90d",
+                                                                   "Likewise of the last 90 days."),
     {{.name = "response_ms",
       .type = integer,
       .is_nullable = true,
@@ -312,7 +317,7 @@ constexpr resource_field<public_page, nothing> page_table[] = {
         "incidents", "Those that are not resolved, newest first."),
     list_field<public_page, incident_resource,
                [](const public_page& from) { return shown(from.past_incidents, from); }>(
-        "past_incidents", "Those that were resolved in the last 14 days, newest first."),
+        "past_incidents", "Those that were resolved in the last 90 days, newest first."),
 };
 constexpr resource<public_page> pages(page_table);
 
@@ -323,6 +328,8 @@ const resource<public_page>& public_page_resource() {
 }
 
 std::string_view name_of(overall_status status) {
+  // Programs know these six; that a monitor is paused stands beside its name.
+  if (status == overall_status::paused) status = overall_status::unknown;
   return overall_names[static_cast<size_t>(status) - 1];
 }
 

@@ -383,6 +383,16 @@ constexpr resource_field<shown, wanted> page_table[] = {
      [](wanted& into, const json_value& value) {
        into.patch[&status_page_spec::is_indexed] = *value.boolean();
      }},
+    {{.name = "frameable",
+      .type = boolean,
+      .use = optional,
+      .fallback = "true",
+      .meaning = {"Whether other sites may show the page in a frame.",
+                  "Si d'autres sites peuvent afficher la page dans un cadre."}},
+     [](json_writer& to, const shown& from) { to.value(from.spec.is_frameable); },
+     [](wanted& into, const json_value& value) {
+       into.patch[&status_page_spec::is_frameable] = *value.boolean();
+     }},
     {{.name = "created_at",
       .type = time,
       .meaning = {"When the page was created.", "Quand la page a été créée."}},

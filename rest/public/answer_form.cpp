@@ -7,6 +7,8 @@
 #include <xxhash.h>
 #include <zlib.h>
 
+#include "rest/public/page_address.hpp"
+
 namespace statushive::rest {
 namespace {
 
@@ -45,7 +47,8 @@ std::string tag_of(const std::string& text) {
 }  // namespace
 
 rendered_page::form form_of(std::string media_type, std::string text) {
-  auto packed = gzip(text);
+  const bool is_whole = text.find(server_mark) == std::string::npos;
+  auto packed = is_whole ? gzip(text) : std::string();
   auto tag = tag_of(text);
   return {.media_type = std::move(media_type),
           .plain = std::move(text),

@@ -10,14 +10,6 @@
 namespace statushive::rest {
 namespace {
 
-/// Text as it stands in XML 1.0, which has no control characters but these three, not even escaped.
-std::string xml(std::string_view text) {
-  std::string kept(text);
-  std::erase_if(kept,
-                [](unsigned char c) { return c < 0x20 && c != '\t' && c != '\n' && c != '\r'; });
-  return escaped(kept);
-}
-
 std::string element(std::string_view name, const std::string& content) {
   return "<" + std::string(name) + ">" + content + "</" + std::string(name) + ">\n";
 }
@@ -50,20 +42,20 @@ std::string entry_of(const incident_report& report, const std::string& address,
   const auto& one = report.incident;
   const auto status = text.words().incident_statuses[static_cast<size_t>(one.status) - 1];
   return "<entry>\n" + element("id", "urn:uuid:" + one.id.str()) +
-         element("title", xml(one.spec.title)) + element("published", rfc3339(one.created_at)) +
+         element("title", escaped(one.spec.title)) + element("published", rfc3339(one.created_at)) +
          element("updated", rfc3339(one.updated_at)) +
-         "<link rel=\"alternate\" type=\"text/html\" href=\"" + xml(address) + "#incident-" +
+         "<link rel=\"alternate\" type=\"text/html\" href=\"" + address + "#incident-" +
          one.id.str() + "\"/>\n<category term=\"" + std::string(name_of(one.status)) +
-         "\" label=\"" + xml(status) + "\"/>\n<content type=\"html\">" +
-         xml(content_of(report, text)) + "</content>\n</entry>\n";
+         "\" label=\"" + escaped(status) + "\"/>\n<content type=\"html\">" +
+         escaped(content_of(report, text)) + "</content>\n</entry>\n";
 }
 
 }  // namespace
 
-std::string atom_feed(const public_page& page) {
+std::string atom_feed(const public_page& page, const std::string& public_url) {
   const auto& spec = page.page.spec;
   const page_text text(spec);
-  const auto address = page_address(spec);
+  const auto address = page_address(spec, public_url);
   std::vector<const incident_report*> all;
   auto updated = page.page.updated_at;
   for (const auto* list : {&page.open_incidents, &page.past_incidents}) {
@@ -79,11 +71,12 @@ std::string atom_feed(const public_page& page) {
       "<feed xmlns=\"http://www.w3.org/2005/Atom\" xml:lang=\"" +
       std::string(name_of(spec.language)) + "\">\n" +
       element("id", "urn:uuid:" + page.page.id.str()) +
-      element("title", xml(filled(text.words().feed_title, {spec.name}))) +
-      element("updated", rfc3339(updated)) + element("author", element("name", xml(spec.name))) +
-      "<link rel=\"self\" type=\"application/atom+xml\" href=\"" + xml(address) +
-      "/feed.atom\"/>\n<link rel=\"alternate\" type=\"text/html\" href=\"" + xml(address) +
-      "\"/>\n" + element("generator", "StatusHive");
+      element("title", escaped(filled(text.words().feed_title, {spec.name}))) +
+      element("updated", rfc3339(updated)) +
+      element("author", element("name", escaped(spec.name))) +
+      "<link rel=\"self\" type=\"application/atom+xml\" href=\"" + address +
+      "/feed.atom\"/>\n<link rel=\"alternate\" type=\"text/html\" href=\"" + address + "\"/>\n" +
+      element("generator", "StatusHive");
   for (const auto* one : all)
     feed += entry_of(*one, address, text);
   return feed + "</feed>\n";

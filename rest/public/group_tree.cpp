@@ -29,7 +29,9 @@ overall_status status_of(const group_branch& branch) {
   if (down > 0) return others > 0 ? overall_status::partial_outage : overall_status::major_outage;
   if (count(monitor_state::degraded) > 0) return overall_status::degraded;
   if (count(monitor_state::maintenance) > 0) return overall_status::maintenance;
-  return others > 0 ? overall_status::operational : overall_status::unknown;
+  if (others > 0) return overall_status::operational;
+  const auto paused = static_cast<size_t>(count(monitor_state::paused));
+  return paused > 0 && paused == states.size() ? overall_status::paused : overall_status::unknown;
 }
 
 /// Ends although groups could name each other in a circle: a parent stands before its children.

@@ -6,6 +6,8 @@
 
 #include "rest/documents/html_text.hpp"
 #include "rest/public/html_frame.hpp"
+#include "rest/public/monitor_html.hpp"
+#include "rest/public/page_address.hpp"
 #include "rest/public/tone.hpp"
 
 namespace statushive::rest {
@@ -101,22 +103,27 @@ std::string quiet_days(local_days first, local_days last, const page_text& text)
 /// Writes the days from today back.
 class day_list {
  public:
-  day_list(const public_page& page, const page_text& text)
+  day_list(const public_page& page, const page_text& text, int shown_days)
       : page_(page),
         text_(text),
         today_(text.zone().at(page.at).day),
-        oldest_(today_ - days(past_days - 1)) {
+        oldest_(today_ - days(shown_days - 1)) {
     for (const auto* list : {&page.open_incidents, &page.past_incidents}) {
       for (const auto& one : *list)
         busy_.push_back(span_of(one.incident, page, text));
     }
   }
 
-  std::string write(std::span<const incident_report> shown) {
+  [[nodiscard]] bool has_older() const {
+    return std::ranges::any_of(busy_, [&](const day_span& one) { return one.last < oldest_; });
+  }
+
+  std::string write() {
     for (auto day = today_; day >= oldest_; day -= days(1)) {
       std::string its;
-      for (const auto& one : shown) {
-        if (std::max(span_of(one.incident, page_, text_).first, oldest_) == day) {
+      for (const auto& one : page_.past_incidents) {
+        const auto span = span_of(one.incident, page_, text_);
+        if (span.last >= oldest_ && std::max(span.first, oldest_) == day) {
           its += incident_html(one, page_, text_, 4);
         }
       }
@@ -146,6 +153,11 @@ class day_list {
   std::string html_;
 };
 
+std::string past_section(const std::string& content, const page_text& text) {
+  return "<section id=\"past\" aria-labelledby=\"past-title\"><h2 id=\"past-title\">" +
+         escaped(text.words().past_incidents) + "</h2>\n" + content + "</section>\n";
+}
+
 }  // namespace
 
 std::string open_incidents_html(const public_page& page, const page_text& text) {
@@ -160,16 +172,17 @@ std::string open_incidents_html(const public_page& page, const page_text& text) 
 }
 
 std::string past_incidents_html(const public_page& page, const page_text& text) {
-  const auto& words = text.words();
-  const std::span all(page.past_incidents);
-  const auto shown = all.first(std::min(all.size(), past_incidents_shown_max));
-  auto html = "<section id=\"past\" aria-labelledby=\"past-title\"><h2 id=\"past-title\">" +
-              escaped(words.past_incidents) + "</h2>\n" + day_list(page, text).write(shown);
-  if (shown.size() < all.size()) {
-    html += "<p class=\"quiet\">" +
-            escaped(text.counted(words.further_incidents, all.size() - shown.size())) + "</p>\n";
+  day_list recent(page, text, past_days);
+  auto content = recent.write();
+  if (recent.has_older()) {
+    content += "<p><a href=\"" + page_link(page.page.spec) + "/history\">" +
+               escaped(text.words().older_incidents) + "</a></p>\n";
   }
-  return html + "</section>\n";
+  return past_section(content, text);
+}
+
+std::string all_past_incidents_html(const public_page& page, const page_text& text) {
+  return past_section(day_list(page, text, bar_days).write(), text);
 }
 
 }  // namespace statushive::rest

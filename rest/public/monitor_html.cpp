@@ -112,33 +112,29 @@ std::string table_of(const shown_days& all, const std::string& name, const page_
 std::string windows_of(const public_monitor& monitor, const page_text& text) {
   const auto& words = text.words();
   std::string html = "<dl class=\"windows\">";
-  const auto add = [&](const std::string& window, std::optional<uint32_t> uptime) {
-    html += "<div><dt>" + escaped(window) + "</dt><dd>" + (uptime ? text.percent(*uptime) : "–") +
-            "</dd></div>";
+  const auto add = [&](public_window window) {
+    const auto days = public_window_days[static_cast<size_t>(window)].count();
+    const auto& uptime = monitor.past[window].uptime_basis_points;
+    html += "<div><dt>" +
+            escaped(days == 1 ? std::string(words.last_24_hours)
+                              : text.counted(words.last_days, static_cast<uint64_t>(days))) +
+            "</dt><dd>" + (uptime ? text.percent(*uptime) : "–") + "</dd></div>";
   };
-  add(std::string(words.last_24_hours), monitor.uptime_24h_basis_points);
-  add(text.counted(words.last_days, 7), monitor.uptime_7d_basis_points);
-  add(text.counted(words.last_days, 30), monitor.uptime_30d_basis_points);
-  add(text.counted(words.last_days, 90), monitor.uptime_90d_basis_points);
+  using enum public_window;
+  for (const auto window : {hours_24, days_7, days_30, days_90})
+    add(window);
   return html + "</dl>";
 }
 
-/// Of the later half of the days: narrow windows show no more.
-std::optional<uint32_t> recent_uptime(const shown_days& all) {
-  uint64_t checks = 0;
-  uint64_t failed = 0;
-  for (const auto& one : std::span(all).last(bar_days / 2)) {
-    checks += one.checks;
-    failed += one.failed;
-  }
-  if (checks == 0) return {};
-  return static_cast<uint32_t>((checks - std::min(failed, checks)) * 10000 / checks);
+std::string uptime_of(const public_monitor& monitor, public_window window, const page_text& text) {
+  const auto& uptime = monitor.past[window].uptime_basis_points;
+  return uptime ? filled(text.words().uptime, {text.percent(*uptime)})
+                : std::string(text.words().no_data);
 }
 
-/// What stands below the bars.
-std::string ends_of(const std::string& share, const shown_days& all, const page_text& text) {
+/// What stands below the bars, of which narrow windows show the later half.
+std::string ends_of(const std::string& share, const std::string& recent, const page_text& text) {
   const auto& words = text.words();
-  const auto recent = recent_uptime(all);
   const auto part = [](std::string_view tag, std::string_view width, const std::string& content) {
     return "<" + std::string(tag) + " class=\"" + std::string(width) + "\">" + escaped(content) +
            "</" + std::string(tag) + ">";
@@ -146,10 +142,8 @@ std::string ends_of(const std::string& share, const shown_days& all, const page_
   return "<div class=\"ends\" aria-hidden=\"true\">" +
          part("span", "wide", text.counted(words.days_ago, bar_days)) +
          part("span", "narrow", text.counted(words.days_ago, bar_days / 2)) +
-         part("b", "wide", share) +
-         part("b", "narrow",
-              recent ? filled(words.uptime, {text.percent(*recent)}) : std::string(words.no_data)) +
-         "<span>" + escaped(words.today) + "</span></div>\n";
+         part("b", "wide", share) + part("b", "narrow", recent) + "<span>" + escaped(words.today) +
+         "</span></div>\n";
 }
 
 /// The name, with what is true now on the other side.
@@ -163,7 +157,7 @@ std::string head_of(const public_monitor& monitor, const page_text& text, int he
   std::string html = "<div class=\"head\"><" + tag + ">" + escaped(monitor.name) + "</" + tag +
                      "><p class=\"state " + std::string(tone) + "\">";
   if (monitor.response_ms && monitor.state != monitor_state::down) {
-    html += "<span class=\"ms\">" + text.milliseconds(*monitor.response_ms) + "</span> ";
+    html += "<span class=\"ms\">" + escaped(text.milliseconds(*monitor.response_ms)) + "</span> ";
   }
   html += icon(tone) + escaped(state) + "</p></div>";
   if (!monitor.description.empty()) {
@@ -178,15 +172,14 @@ std::string monitor_html(const public_monitor& monitor, timestamp now, const pag
                          int heading) {
   const auto& words = text.words();
   const auto all = days_until(std::chrono::floor<days>(now), monitor.days);
-  const auto& uptime = monitor.uptime_90d_basis_points;
-  const auto share =
-      uptime ? filled(words.uptime, {text.percent(*uptime)}) : std::string(words.no_data);
+  const auto share = uptime_of(monitor, public_window::days_90, text);
   const auto troubled = static_cast<uint64_t>(std::ranges::count_if(all, has_trouble));
   const auto summary = filled(
       words.bars, {text.number(bar_days), share, text.counted(words.days_with_trouble, troubled)});
   const auto chart = response_chart(monitor.responses, now, text);
   return "<li class=\"monitor\" id=\"m-" + monitor.id.str() + "\">" +
-         head_of(monitor, text, heading) + bars_of(all, summary, text) + ends_of(share, all, text) +
+         head_of(monitor, text, heading) + bars_of(all, summary, text) +
+         ends_of(share, uptime_of(monitor, public_window::days_45, text), text) +
          "<details><summary>" + escaped(chart.empty() ? words.history : words.history_and_times) +
          "<span class=\"unseen\"> " + escaped(monitor.name) + "</span></summary>" +
          windows_of(monitor, text) + chart + table_of(all, monitor.name, text) +

@@ -1,13 +1,37 @@
 #include "rest/public/page_documents.hpp"
 
 #include "rest/documents/html_text.hpp"
+#include "rest/public/incident_html.hpp"
 #include "rest/public/page_address.hpp"
+#include "rest/public/page_text.hpp"
 #include "rest/public/phrases.hpp"
 #include "rest/public/tone.hpp"
 
 namespace statushive::rest {
 
-html_answer password_page(const status_page_spec& page, bool was_wrong) {
+namespace {
+
+/// Below a page, as its history and widget are.
+constexpr std::string_view below = "/status/-/-";
+
+std::string link_html(const std::string& to, const std::string& text) {
+  return "<a href=\"" + to + "\">" + escaped(text) + "</a>";
+}
+
+/// Without anything of a page.
+html_answer notice(page_language language, std::string_view title, const std::string& paragraphs) {
+  status_page_spec looks;
+  looks.language = language;
+  return framed({.page = looks,
+                 .title = std::string(title),
+                 .head = "<meta name=\"robots\" content=\"noindex\">\n",
+                 .body = "<main class=\"alone\"><h1>" + escaped(title) + "</h1>\n" + paragraphs +
+                         "</main>\n"});
+}
+
+}  // namespace
+
+html_answer password_page(const status_page_spec& page, std::string_view at, bool was_wrong) {
   // The hidden field has no name, so it is not sent: it tells browsers whose password they keep.
   const auto& words = phrases_of(page.language);
   const std::string wrong =
@@ -17,7 +41,7 @@ html_answer password_page(const status_page_spec& page, bool was_wrong) {
                  .head = "<meta name=\"robots\" content=\"noindex\">\n",
                  .body = "<main class=\"alone\"><h1>" + escaped(words.password_title) +
                          "</h1>\n<p>" + escaped(filled(words.password_prompt, {page.name})) +
-                         "</p>\n<form method=\"post\" action=\"" + page_path(page) +
+                         "</p>\n<form method=\"post\" action=\"" + link_from(at, page_path(page)) +
                          "/login\"><input autocomplete=\"username\" value=\"" + escaped(page.slug) +
                          "\" hidden><label for=\"password\">" + escaped(words.password) +
                          "</label><input id=\"password\" name=\"password\" type=\"password\" "
@@ -29,13 +53,29 @@ html_answer password_page(const status_page_spec& page, bool was_wrong) {
 
 html_answer missing_page(page_language language) {
   const auto& words = phrases_of(language);
-  status_page_spec looks;
-  looks.language = language;
-  return framed({.page = looks,
-                 .title = std::string(words.not_found_title),
-                 .head = "<meta name=\"robots\" content=\"noindex\">\n",
-                 .body = "<main class=\"alone\"><h1>" + escaped(words.not_found_title) +
-                         "</h1>\n<p>" + escaped(words.not_found) + "</p></main>\n"});
+  return notice(language, words.not_found_title, "<p>" + escaped(words.not_found) + "</p>\n");
+}
+
+html_answer start_page(page_language language, std::string_view at) {
+  const auto& words = phrases_of(language);
+  return notice(language, words.start_title,
+                "<p>" + escaped(words.start) + "</p>\n<p>" + escaped(words.start_for_operators) +
+                    "</p>\n<p>" +
+                    link_html(link_from(at, "docs"), std::string(words.documentation)) + "</p>\n");
+}
+
+html_answer history_page(const public_page& page) {
+  const auto& spec = page.page.spec;
+  const page_text text(spec);
+  return framed({.page = spec,
+                 .title = spec.name + " · " + std::string(text.words().past_incidents),
+                 .head = "",
+                 .body = "<div id=\"page\">\n<main id=\"main\"><h1>" + escaped(spec.name) +
+                         "</h1>\n" + all_past_incidents_html(page, text) + "<p>" +
+                         link_html(link_from(below, page_path(spec)),
+                                   filled(text.words().back_to, {spec.name})) +
+                         "</p></main></div>\n",
+                 .frames = spec.is_frameable ? framing::anybody : framing::nobody});
 }
 
 html_answer widget(const public_page& page) {
@@ -46,7 +86,7 @@ html_answer widget(const public_page& page) {
                  .title = spec.name,
                  .head = "<meta name=\"robots\" content=\"noindex\">\n",
                  .body = "<main><a class=\"widget\" target=\"_blank\" rel=\"noopener\" href=\"" +
-                         page_path(spec) + "\">" + icon(tone) + "<div><h1>" +
+                         link_from(below, page_path(spec)) + "\">" + icon(tone) + "<div><h1>" +
                          escaped(words.overall[static_cast<size_t>(page.overall) - 1]) +
                          "</h1><small>" + escaped(spec.name) + "</small></div></a></main>\n",
                  .tone = tone,

@@ -26,6 +26,7 @@ std::string_view group_words(overall_status status, const page_text& text) {
   switch (status) {
     case overall_status::operational: return text.words().states[1];
     case overall_status::unknown: return text.words().states[6];
+    case overall_status::paused: return text.words().states[5];
     default: return overall_words(status, text);
   }
 }
@@ -37,7 +38,7 @@ class page_writer {
   html_answer write() {
     const auto& words = text_.words();
     const auto& spec = page_.page.spec;
-    const auto path = page_path(spec);
+    const auto path = page_link(spec);
     const auto tone = tone_of(page_.overall);
     std::string body = "<a class=\"skip\" href=\"#main\">" + escaped(words.skip) + "</a>\n" +
                        "<div id=\"page\">\n" + top() + "<main id=\"main\" tabindex=\"-1\">\n" +
@@ -50,7 +51,8 @@ class page_writer {
                    .body = std::move(body),
                    .tone = tone,
                    .has_script = true,
-                   .attributes = script_words(path)});
+                   .attributes = script_words(path),
+                   .frames = spec.is_frameable ? framing::anybody : framing::nobody});
   }
 
  private:
@@ -85,7 +87,7 @@ class page_writer {
     const auto& spec = page_.page.spec;
     std::string html = "<header class=\"top\">";
     if (spec.logo) {
-      html += "<img class=\"logo\" src=\"" + page_path(spec) + "/logo\" alt=\"\">";
+      html += "<img class=\"logo\" src=\"" + page_link(spec) + "/logo\" alt=\"\">";
     }
     html += "<div><h1>" + escaped(spec.name) + "</h1>";
     if (!spec.description.empty()) html += "<p>" + escaped(spec.description) + "</p>";

@@ -10,14 +10,14 @@
 
 namespace statushive::rest {
 
-rendered_page render(const public_page& from) {
+rendered_page render(const public_page& from, const std::string& public_url) {
   constexpr auto json = "application/json";
   auto html = page_html(from);
-  auto compatible = statuspage_answers_of(from);
+  auto compatible = statuspage_answers_of(from, public_url);
   return {
       .html = form_of("text/html; charset=utf-8", std::move(html.html)),
       .json = form_of(json, render(public_page_resource(), from)),
-      .atom = form_of("application/atom+xml; charset=utf-8", atom_feed(from)),
+      .atom = form_of("application/atom+xml; charset=utf-8", atom_feed(from, public_url)),
       .summary = form_of(json, std::move(compatible.summary)),
       .status = form_of(json, std::move(compatible.status)),
       .components = form_of(json, std::move(compatible.components)),

@@ -50,7 +50,7 @@ std::string page_text::percent(uint32_t basis_points) const {
 }
 
 std::string page_text::milliseconds(uint32_t value) const {
-  return number(value).append(unbroken_space).append("ms");
+  return (value == 0 ? "<1" : number(value)).append(unbroken_space).append("ms");
 }
 
 std::string page_text::length(std::chrono::seconds of) const {

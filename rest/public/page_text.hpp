@@ -26,7 +26,7 @@ class page_text {
   [[nodiscard]] std::string counted(const counted_phrase& phrase, uint64_t count) const;
   /// Two decimals, rounded down; none for all: `99.95%`, `100%`.
   [[nodiscard]] std::string percent(uint32_t basis_points) const;
-  /// `230 ms`
+  /// `230 ms`; `<1 ms` for 0, because nothing takes no time.
   [[nodiscard]] std::string milliseconds(uint32_t value) const;
   /// In its two largest units: `2 h 5 min`. Less than a minute in seconds.
   [[nodiscard]] std::string length(std::chrono::seconds of) const;

@@ -15,7 +15,8 @@ constexpr phrases english = {
                      "Dec"},
     .first_of_month = "1",
     .overall = {"All systems operational", "Maintenance in progress", "Degraded performance",
-                "Partial outage", "Major outage", "Waiting for first results"},
+                "Partial outage", "Major outage", "Waiting for first results",
+                "Monitoring is paused"},
     .states = {"Not checked yet", "Operational", "Degraded", "Down", "Maintenance", "Paused",
                "Unknown"},
     .incident_statuses = {"Investigating", "Identified", "Monitoring", "Resolved"},
@@ -51,7 +52,8 @@ constexpr phrases english = {
     .lasted = "Lasted {}",
     .postmortem = "Postmortem",
     .earlier_updates = {"{} earlier update is not shown.", "{} earlier updates are not shown."},
-    .further_incidents = {"{} older incident is not shown.", "{} older incidents are not shown."},
+    .older_incidents = "Older incidents",
+    .back_to = "Back to {}",
     .times_in = "Time zone: {}.",
     .days_in_utc = "Daily figures are for days in UTC.",
     .feed = "Atom feed",
@@ -64,6 +66,14 @@ constexpr phrases english = {
     .open_page = "Open the page",
     .not_found_title = "There is no status page here",
     .not_found = "The address may be mistyped, or the page was moved or is not public.",
+    .start_title = "StatusHive is running here",
+    .start =
+        "This server watches sites and shows how they are. Each status page has an address of its "
+        "own, such as /status/acme: ask whoever sent you here for it.",
+    .start_for_operators =
+        "Do you run this server? There is no page to log in to: the command statushivectl and the "
+        "API do everything.",
+    .documentation = "Documentation of the API",
     .feed_title = "{}: incidents",
 };
 
@@ -75,7 +85,7 @@ constexpr phrases french = {
     .first_of_month = "1er",
     .overall = {"Tous les systèmes sont opérationnels", "Maintenance en cours",
                 "Performances dégradées", "Panne partielle", "Panne majeure",
-                "En attente des premiers résultats"},
+                "En attente des premiers résultats", "La surveillance est en pause"},
     .states = {"Pas encore vérifié", "Opérationnel", "Dégradé", "En panne", "En maintenance",
                "En pause", "Inconnu"},
     .incident_statuses = {"En cours d’analyse", "Identifié", "Sous surveillance", "Résolu"},
@@ -112,8 +122,8 @@ constexpr phrases french = {
     .postmortem = "Analyse après incident",
     .earlier_updates = {"{} message antérieur n’est pas affiché.",
                         "{} messages antérieurs ne sont pas affichés."},
-    .further_incidents = {"{} incident plus ancien n’est pas affiché.",
-                          "{} incidents plus anciens ne sont pas affichés."},
+    .older_incidents = "Incidents plus anciens",
+    .back_to = "Retour à {}",
     .times_in = "Fuseau horaire\u00a0: {}.",
     .days_in_utc = "Les chiffres quotidiens portent sur des jours UTC.",
     .feed = "Flux Atom",
@@ -128,6 +138,14 @@ constexpr phrases french = {
     .not_found =
         "L’adresse est peut-être mal saisie, ou la page a été déplacée ou n’est pas "
         "publique.",
+    .start_title = "StatusHive fonctionne ici",
+    .start =
+        "Ce serveur surveille des sites et montre leur état. Chaque page d’état a sa propre "
+        "adresse, par exemple /status/acme\u00a0: demandez-la à la personne qui vous a envoyé ici.",
+    .start_for_operators =
+        "Vous gérez ce serveur\u202f? Il n’y a pas de page de connexion\u00a0: la commande "
+        "statushivectl et l’API font tout.",
+    .documentation = "Documentation de l’API",
     .feed_title = "{}\u00a0: incidents",
 };
 

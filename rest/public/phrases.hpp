@@ -21,7 +21,7 @@ struct phrases {
   std::string_view first_of_month;  ///< The day's number on the first.
 
   // How all looks, by overall_status from 1.
-  std::array<std::string_view, 6> overall;
+  std::array<std::string_view, 7> overall;
   // By monitor_state from 1.
   std::array<std::string_view, 7> states;
   // By incident_status from 1.
@@ -63,7 +63,8 @@ struct phrases {
   std::string_view lasted;
   std::string_view postmortem;
   counted_phrase earlier_updates;
-  counted_phrase further_incidents;
+  std::string_view older_incidents;
+  std::string_view back_to;  ///< The page's name.
 
   std::string_view times_in;
   std::string_view days_in_utc;
@@ -78,6 +79,10 @@ struct phrases {
   std::string_view open_page;
   std::string_view not_found_title;
   std::string_view not_found;
+  std::string_view start_title;
+  std::string_view start;
+  std::string_view start_for_operators;  ///< In front of the link to the documentation.
+  std::string_view documentation;
   std::string_view feed_title;
 };
 

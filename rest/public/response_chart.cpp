@@ -51,7 +51,8 @@ uint64_t scale_for(uint64_t value) {
 /// that it seems a line.
 std::string path_of(const step_means& means, uint64_t scale) {
   const auto y = [&](size_t at) {
-    return std::to_string(height - means[at].value() * height / scale);
+    // At the edge the line would not be seen.
+    return std::to_string(height - std::max<uint64_t>(means[at].value() * height / scale, 1));
   };
   std::string path;
   for (size_t at = 0; at < steps; ++at) {

@@ -23,6 +23,7 @@ indicator indicator_of(overall_status status) {
     case overall_status::degraded: return {"minor", "Minor Service Outage"};
     case overall_status::partial_outage: return {"major", "Partial System Outage"};
     case overall_status::major_outage: return {"critical", "Major System Outage"};
+    case overall_status::paused: return {"none", "Monitoring Is Paused"};
     case overall_status::unknown: break;
   }
   return {"none", "Status Not Known Yet"};
@@ -35,6 +36,7 @@ std::string_view component_status(overall_status status) {
     case overall_status::partial_outage: return "partial_outage";
     case overall_status::major_outage: return "major_outage";
     case overall_status::operational:
+    case overall_status::paused:
     case overall_status::unknown: break;
   }
   return "operational";
@@ -92,7 +94,8 @@ void collect(const group_branch& branch, const std::string& outer, std::vector<c
 
 class statuspage_writer {
  public:
-  explicit statuspage_writer(const public_page& page) : page_(page), id_(page.page.id.str()) {
+  statuspage_writer(const public_page& page, const std::string& public_url)
+      : page_(page), id_(page.page.id.str()), address_(page_address(page.page.spec, public_url)) {
     collect(tree_of(page), "", components_);
   }
 
@@ -105,7 +108,7 @@ class statuspage_writer {
     to.open_object();
     to.member("id", id_);
     to.member("name", page_.page.spec.name);
-    to.member("url", page_address(page_.page.spec));
+    to.member("url", address_);
     to.member("time_zone", page_.page.spec.time_zone);
     to.member("updated_at", page_.at);
     to.close_object();
@@ -197,7 +200,7 @@ class statuspage_writer {
     to.member("monitoring_at", monitoring_at);
     to.member("resolved_at", one.resolved_at);
     to.member("impact", name_of(one.spec.severity));
-    to.member("shortlink", page_address(page_.page.spec) + "#incident-" + one.id.str());
+    to.member("shortlink", address_ + "#incident-" + one.id.str());
     to.member("started_at", one.started_at);
     to.member("page_id", id_);
     to.key("incident_updates");
@@ -238,13 +241,14 @@ class statuspage_writer {
 
   const public_page& page_;
   std::string id_;
+  std::string address_;
   std::vector<component> components_;
 };
 
 }  // namespace
 
-statuspage_answers statuspage_answers_of(const public_page& page) {
-  statuspage_writer writer(page);
+statuspage_answers statuspage_answers_of(const public_page& page, const std::string& public_url) {
+  statuspage_writer writer(page, public_url);
   const auto& open = page.open_incidents;
   return {
       .summary = writer.answer([&](json_writer& to) {

@@ -18,6 +18,7 @@ struct statuspage_answers {
   std::string scheduled_maintenances;  ///< Always an empty list: there are none here.
 };
 
-[[nodiscard]] statuspage_answers statuspage_answers_of(const public_page& page);
+[[nodiscard]] statuspage_answers statuspage_answers_of(const public_page& page,
+                                                       const std::string& public_url);
 
 }  // namespace statushive::rest

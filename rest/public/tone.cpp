@@ -9,6 +9,7 @@ std::string_view tone_of(overall_status status) {
     case overall_status::degraded: return "warn";
     case overall_status::partial_outage: return "poor";
     case overall_status::major_outage: return "bad";
+    case overall_status::paused:
     case overall_status::unknown: break;
   }
   return "none";

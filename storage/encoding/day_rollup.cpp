@@ -61,16 +61,18 @@ std::string day_words(uint32_t day) {
 
 day_rollup day_rollup_of(uint32_t day, const std::vector<owned_heartbeat>& heartbeats) {
   day_rollup made;
+  std::array<stretch_counter, hours_of_day> hours;
   for (const auto& one : heartbeats) {
     const auto hour = hour_of(one.beat.slot);
     assert(day_of_hour(hour) == day);
-    made.hours[hour - day * hours_of_day].add(one.beat);
+    hours[hour - day * hours_of_day].add(one.beat);
     const bool is_answer =
         one.beat.result == check_result::up || one.beat.result == check_result::degraded;
     if (is_answer) made.responses.add(static_cast<uint32_t>(one.beat.response_time.count()));
   }
   rollup all;
-  for (auto& hour : made.hours) {
+  for (size_t i = 0; i < hours.size(); ++i) {
+    auto& hour = made.hours[i] = hours[i].counts();
     all.merge(hour);
     hour.response_ms_min = hour.response_ms_max = 0;
   }

@@ -44,9 +44,14 @@ struct day_rollup {
 [[nodiscard]] day_rollup day_rollup_of(uint32_t day,
                                        const std::vector<owned_heartbeat>& heartbeats);
 
-/// First byte: version; about 100 bytes for a monitor that is checked each minute. REQUIRES: what
-/// day_rollup_of answers can be
-[[nodiscard]] std::string encode_day_rollup(const day_rollup& value);
+/// Versions of the stored form. `times` has the times for which checks speak, and builds below
+/// feature_level 3 cannot read it. Never renumber.
+enum class day_row : uint8_t { counts = 1, times = 2 };
+
+/// First byte: version, `newest` or an older one that has all there is; about 100 bytes for a
+/// monitor that is checked each minute. REQUIRES: what day_rollup_of answers can be
+[[nodiscard]] std::string encode_day_rollup(const day_rollup& value,
+                                            day_row newest = day_row::times);
 /// Errors: corruption; failed_precondition `heartbeat_database_newer`. Never reads past the bytes,
 /// whatever they are.
 [[nodiscard]] result<day_rollup> decode_day_rollup(std::string_view bytes);

@@ -10,12 +10,16 @@
 #include "storage/encoding/day_rollup.hpp"
 #include "storage/encoding/rice.hpp"
 
-// Layout of a day roll-up, version 1. R(k) is a number in Rice's code of parameter k (rice.hpp),
+// Layout of a day roll-up, version 2. R(k) is a number in Rice's code of parameter k (rice.hpp),
 // SR(k) a signed one: 0, -1, 1, -2, ... as 0, 1, 2, 3, ...
 //
 // clang-format off
 //   row     := version(1) digest(8, little-endian) bits, filled with zero bits to a byte
-//   bits    := counts [sums range sketch]; what is in brackets only when the day has an answer
+//   bits    := steady(1 bit) step counts [times] [sums range sketch]; times unless steady, the others
+//              only when the day has an answer
+//   step    := seconds for which a check speaks, in the gamma code
+//   times   := for each hour of two heartbeats or more: usual(1 bit) [unless usual: ms for which its
+//              checks speak + 1, ms for which the good ones do + 1, both in the gamma code]
 //   counts  := alike(1 bit) up:R(6) other:R(0)*3 [change*23 unless alike]
 //   change  := same(1 bit) [difference:SR(0)*4 unless same], against the hour before
 //   other   := degraded, down, no_data; difference: of up, degraded, down, no_data
@@ -26,6 +30,9 @@
 //              and the count behind them less 1, again R(parameter of what came before)]
 // clang-format on
 //
+// Version 1 begins with the counts and has no times. It is still written for a day of which no
+// check has a neighbour.
+//
 // The difference of a sum is to what the hour would have if its mean were that of the hour before.
 // Nearly all hours of nearly all days are alike, which takes 2 bytes, and what is left is noise:
 // the sums take about 11 bits each, the sketch about 5 for each range near the median, and a few
@@ -35,7 +42,9 @@
 namespace statushive::storage {
 namespace {
 
-constexpr uint8_t row_version = 1;
+constexpr uint64_t second_ms = 1000;
+/// Checks at both ends of an hour speak for some time outside of it.
+constexpr uint64_t hour_timed_ms_max = 4 * 3'600'000;
 constexpr size_t digest_bytes = 8;
 constexpr unsigned up_parameter = 6;
 constexpr unsigned sum_parameter = 12;
@@ -153,6 +162,79 @@ void put_sketch(bit_writer& out, const std::vector<uint64_t>& counts) {
   }
 }
 
+uint64_t results_of(const rollup& counts) {
+  return answers_of(counts) + counts.down;
+}
+
+/// As after a stretch_counter that saw the hour.
+void set_times(rollup& hour, uint64_t timed_ms, uint64_t good_ms) {
+  hour.timed = static_cast<uint32_t>(results_of(hour));
+  hour.timed_good = static_cast<uint32_t>(answers_of(hour));
+  hour.timed_ms = timed_ms;
+  hour.good_ms = good_ms;
+}
+
+bool has_times(const rollup& hour) {
+  return hour.heartbeats() >= 2;
+}
+
+void set_usual_times(rollup& hour, uint64_t step_ms) {
+  const bool is_known = step_ms > 0 && has_times(hour);
+  if (is_known) set_times(hour, results_of(hour) * step_ms, answers_of(hour) * step_ms);
+}
+
+bool is_usual(const rollup& hour, uint64_t step_ms) {
+  return !has_times(hour) || (hour.timed_ms == results_of(hour) * step_ms &&
+                              hour.good_ms == answers_of(hour) * step_ms);
+}
+
+/// For how long the checks of the first hour speak that are all alike; a second where none are.
+uint64_t usual_step(const day_hours& hours) {
+  for (const auto& hour : hours) {
+    if (hour.timed == 0) continue;
+    const auto step = hour.timed_ms / hour.timed / second_ms * second_ms;
+    if (step > 0 && is_usual(hour, step)) return step;
+  }
+  return second_ms;
+}
+
+void put_times(bit_writer& out, const day_hours& hours, uint64_t step_ms) {
+  for (const auto& hour : hours) {
+    if (!has_times(hour)) continue;
+    out.put(is_usual(hour, step_ms) ? 1 : 0, 1);
+    if (is_usual(hour, step_ms)) continue;
+    out.put_gamma(hour.timed_ms + 1);
+    out.put_gamma(hour.good_ms + 1);
+  }
+}
+
+void read_times(bit_reader& in, day_hours& hours, uint64_t step_ms) {
+  for (auto& hour : hours) {
+    if (!has_times(hour)) continue;
+    set_usual_times(hour, step_ms);
+    if (in.take(1) != 0) continue;
+    const auto timed_ms = in.take_gamma() - 1;
+    const auto good_ms = in.take_gamma() - 1;
+    if (timed_ms > hour_timed_ms_max || good_ms > timed_ms) in.fail();
+    if (!in.is_good()) return;
+    set_times(hour, timed_ms, good_ms);
+  }
+}
+
+/// What a row of version 2 begins with.
+struct day_pace {
+  bool is_steady = true;
+  uint64_t step_ms = 0;  ///< 0: nothing is known of times.
+};
+
+day_pace read_pace(bit_reader& in, day_row version) {
+  if (version == day_row::counts) return {};
+  const bool is_steady = in.take(1) != 0;
+  const auto step = in.take_gamma();
+  if (step > hour_timed_ms_max / second_ms) in.fail();
+  return {is_steady, in.is_good() ? step * second_ms : 0};
+}
+
 /// All that stands before the sketch.
 struct day_head {
   day_hours hours;
@@ -208,9 +290,15 @@ std::pair<uint32_t, uint32_t> read_range(bit_reader& in) {
   return {static_cast<uint32_t>(smallest), static_cast<uint32_t>(smallest + span)};
 }
 
-void read_head(bit_reader& in, day_head& head) {
+void read_head(bit_reader& in, const day_pace& pace, day_head& head) {
   read_counts(in, head.hours);
   if (!in.is_good()) return;
+  if (pace.is_steady) {
+    for (auto& hour : head.hours)
+      set_usual_times(hour, pace.step_ms);
+  } else {
+    read_times(in, head.hours, pace.step_ms);
+  }
   for (const auto& hour : head.hours)
     head.answers += answers_of(hour);
   if (head.answers == 0) return;
@@ -219,12 +307,17 @@ void read_head(bit_reader& in, day_head& head) {
 }
 
 /// The total of a day whose hours have equal counts, as nearly all have, without making the hours.
-/// REQUIRES: the bits say that they have
-rollup read_total_of_alike(bit_reader& in) {
+/// REQUIRES: the bits say that they have, and the day is steady
+rollup read_total_of_alike(bit_reader& in, const day_pace& pace) {
   in.skip(1);
   rollup total;
   read_first_counts(in, total);
   const auto answers = answers_of(total);
+  set_usual_times(total, pace.step_ms);
+  total.timed *= hours_of_day;
+  total.timed_good *= hours_of_day;
+  total.timed_ms *= hours_of_day;
+  total.good_ms *= hours_of_day;
   for (auto* count : counts_in(total))
     *count *= hours_of_day;
   if (answers == 0 || !in.is_good()) return total;
@@ -280,21 +373,22 @@ error damaged() {
   return corrupt("day roll-up");
 }
 
-/// What is wrong with the bytes before the bits.
-std::optional<error> failure_of_start(std::string_view bytes) {
+/// The version; or what is wrong with the bytes before the bits.
+result<day_row> version_of(std::string_view bytes) {
   if (bytes.size() <= 1 + digest_bytes || bytes.front() == 0) return damaged();
   const auto version = static_cast<uint8_t>(bytes.front());
-  if (version == row_version) return {};
+  if (version <= static_cast<uint8_t>(day_row::times)) return day_row(version);
   return error(
       errc::failed_precondition, "heartbeat_database_newer",
       "a day roll-up was written by a newer build: it has version " + std::to_string(version));
 }
 
 result<day_head> decode_head(std::string_view bytes) {
-  if (auto failure = failure_of_start(bytes)) return std::move(*failure);
+  const auto version = version_of(bytes);
+  if (!version) return version.failure();
   bit_reader in(bytes.substr(1 + digest_bytes));
   day_head head;
-  read_head(in, head);
+  read_head(in, read_pace(in, *version), head);
   if (!in.is_good()) return damaged();
   return head;
 }
@@ -314,12 +408,23 @@ rollup day_rollup::total() const {
   return sum_of(hours, response_ms_min, response_ms_max);
 }
 
-std::string encode_day_rollup(const day_rollup& value) {
+std::string encode_day_rollup(const day_rollup& value, day_row newest) {
+  // One that was read from an older row has none either.
+  const bool is_timed = std::ranges::any_of(value.hours, [](auto& hour) { return hour.timed > 0; });
+  const auto version = is_timed ? newest : day_row::counts;
   std::string out;
-  out.push_back(static_cast<char>(row_version));
+  out.push_back(static_cast<char>(version));
   put_little_endian(out, value.digest, digest_bytes);
   bit_writer bits;
+  const auto step_ms = usual_step(value.hours);
+  const bool is_steady =
+      std::ranges::all_of(value.hours, [&](const rollup& hour) { return is_usual(hour, step_ms); });
+  if (version == day_row::times) {
+    bits.put(is_steady ? 1 : 0, 1);
+    bits.put_gamma(step_ms / second_ms);
+  }
   put_counts(bits, value.hours);
+  if (version == day_row::times && !is_steady) put_times(bits, value.hours, step_ms);
   if (!value.responses.counts().empty()) {
     put_sums(bits, value.hours);
     put_rice(bits, value.response_ms_min, smallest_parameter);
@@ -331,12 +436,13 @@ std::string encode_day_rollup(const day_rollup& value) {
 }
 
 result<day_rollup> decode_day_rollup(std::string_view bytes) {
-  if (auto failure = failure_of_start(bytes)) return std::move(*failure);
+  const auto version = version_of(bytes);
+  if (!version) return version.failure();
   day_rollup value;
   value.digest = byte_reader(bytes.substr(1)).little_endian(digest_bytes);
   bit_reader in(bytes.substr(1 + digest_bytes));
   day_head head;
-  read_head(in, head);
+  read_head(in, read_pace(in, *version), head);
   if (head.answers != 0 && in.is_good()) value.responses = read_sketch(in, head);
   if (!in.is_at_end()) return damaged();
   value.hours = head.hours;
@@ -352,15 +458,17 @@ result<day_hours> decode_day_hours(std::string_view bytes) {
 }
 
 result<rollup> decode_day_total(std::string_view bytes) {
-  if (auto failure = failure_of_start(bytes)) return std::move(*failure);
+  const auto version = version_of(bytes);
+  if (!version) return version.failure();
   bit_reader in(bytes.substr(1 + digest_bytes));
+  const auto pace = read_pace(in, *version);
   const bool are_alike = in.window() >> 63 != 0;
   rollup total;
-  if (are_alike) {
-    total = read_total_of_alike(in);
+  if (are_alike && pace.is_steady) {
+    total = read_total_of_alike(in, pace);
   } else {
     day_head head;
-    read_head(in, head);
+    read_head(in, pace, head);
     total = sum_of(head.hours, head.response_ms_min, head.response_ms_max);
   }
   if (!in.is_good()) return damaged();

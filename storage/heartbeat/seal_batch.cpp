@@ -215,7 +215,7 @@ void seal_batch::put(day_chunks& chunks, const hour_chunk& chunk, history_class 
 void seal_batch::put_rollup(const day_chunks& chunks) {
   const auto beats = chunks.heartbeats(damaged_);
   if (beats.empty()) return;
-  auto bytes = encode_day_rollup(day_rollup_of(chunks.day(), beats));
+  auto bytes = encode_day_rollup(day_rollup_of(chunks.day(), beats), order_.table->newest_row());
   bytes_ += bytes.size();
   outcome_.bytes += bytes.size();
   ++outcome_.days;

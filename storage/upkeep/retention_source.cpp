@@ -4,6 +4,7 @@
 #include <set>
 
 #include "storage/store/accounts/account_store.hpp"
+#include "storage/store/cluster/cluster_store.hpp"
 #include "storage/store/monitors/monitor_store.hpp"
 
 namespace statushive::storage {
@@ -12,7 +13,10 @@ result<std::shared_ptr<const retention_table>> read_retention(const table_reader
   // Before the monitors: of those that are created meanwhile none is taken for a deleted one.
   const auto next = next_monitor_number(state);
   if (!next) return next.failure();
-  const auto table = std::make_shared<retention_table>(*next);
+  const auto level = cluster_feature_level(state);
+  if (!level) return level.failure();
+  const auto table =
+      std::make_shared<retention_table>(*next, *level < 3 ? day_row::counts : day_row::times);
   std::set<account_id> known;
   std::optional<error> failure;
   const auto add_owner = [&](const account_id& id) {

@@ -1,5 +1,6 @@
 #include "actors/gateway/control/control_incident_gateway.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "actors/gateway/control/ownership.hpp"
@@ -9,6 +10,7 @@
 #include "cluster/control/control_plane.hpp"
 #include "storage/store/incidents/incident_store.hpp"
 #include "storage/store/owned/owned_store.hpp"
+#include "storage/store/pages/status_page_store.hpp"
 
 namespace statushive {
 namespace {
@@ -98,6 +100,18 @@ void control_incident_gateway::add_update(const caller& who, const incident_id& 
                            std::move(note.message)};
   services_.proposer.propose(who, std::move(body),
                              told_to(std::move(answer), decode<incident_report>));
+}
+
+bool control_incident_gateway::is_hidden(const incident& which) const {
+  if (!which.spec.page.is_nil()) return false;
+  const auto state = services_.control.view();
+  const auto is_shown = [&](const monitor_id& one) {
+    const auto pages = status_pages_showing(state, one);
+    return !pages || !pages->empty();
+  };
+  if (std::ranges::any_of(which.spec.monitors, is_shown)) return false;
+  const auto pages = list_status_pages(state, which.account, {.limit = 1, .offset = 0});
+  return pages && pages->total > 0;
 }
 
 result<incident_report> control_incident_gateway::report(const incident_id& id) const {

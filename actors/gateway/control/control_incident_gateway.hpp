@@ -21,6 +21,7 @@ class control_incident_gateway final : public incident_gateway {
   void remove(const caller& who, const incident_id& id, reply<void> answer) override;
   void add_update(const caller& who, const incident_id& id, incident_note note,
                   reply<incident_report> answer) override;
+  [[nodiscard]] bool is_hidden(const incident& which) const override;
 
  private:
   [[nodiscard]] result<incident_list> page(const account_id& account,

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <array>
 #include <chrono>
 #include <cstdint>
 #include <memory>
@@ -36,6 +37,38 @@ struct public_response {
   friend bool operator==(const public_response&, const public_response&) = default;
 };
 
+/// Spans of time up to now that pages and badges sum up.
+enum class public_window : uint8_t { hours_24, days_7, days_30, days_45, days_90 };
+inline constexpr std::array<std::chrono::days, 5> public_window_days{
+    std::chrono::days(1), std::chrono::days(7), std::chrono::days(30), std::chrono::days(45),
+    std::chrono::days(90)};
+
+/// What such a span comes to; nothing without a check that says it.
+struct public_sums {
+  std::optional<uint32_t> uptime_basis_points;  ///< 10000 is 100.00 %.
+  std::optional<uint32_t> response_ms;          ///< Mean; nothing where the page hides it, too.
+
+  friend bool operator==(const public_sums&, const public_sums&) = default;
+};
+
+/// By public_window.
+class public_past {
+ public:
+  [[nodiscard]] const public_sums& operator[](public_window of) const {
+    return sums_[static_cast<size_t>(of)];
+  }
+  [[nodiscard]] public_sums& operator[](public_window of) { return sums_[static_cast<size_t>(of)]; }
+  void hide_response_times() {
+    for (auto& one : sums_)
+      one.response_ms.reset();
+  }
+
+  friend bool operator==(const public_past&, const public_past&) = default;
+
+ private:
+  std::array<public_sums, public_window_days.size()> sums_;
+};
+
 /// A monitor as a page shows it. Nothing in it names the target.
 struct public_monitor {
   monitor_id id;
@@ -45,10 +78,7 @@ struct public_monitor {
   monitor_state state = monitor_state::pending;
   timestamp since;               ///< When it came into that state.
   std::vector<public_day> days;  ///< The latest 90, oldest first; the last one is today.
-  std::optional<uint32_t> uptime_24h_basis_points;
-  std::optional<uint32_t> uptime_7d_basis_points;
-  std::optional<uint32_t> uptime_30d_basis_points;
-  std::optional<uint32_t> uptime_90d_basis_points;
+  public_past past;
   /// Both empty where the page hides response times.
   std::optional<uint32_t> response_ms;     ///< Of the latest check that was answered.
   std::vector<public_response> responses;  ///< Of the last 24 hours, oldest first.
@@ -61,9 +91,10 @@ enum class overall_status : uint8_t {
   operational = 1,
   maintenance = 2,
   degraded = 3,
-  partial_outage = 4,  ///< Some monitors are down.
+  partial_outage = 4,  ///< Some monitors are down, or a major incident is open.
   major_outage = 5,    ///< All are, or a critical incident is open.
-  unknown = 6          ///< No monitor has a state yet.
+  unknown = 6,         ///< No monitor has a state yet.
+  paused = 7           ///< Nor will one have: all are paused.
 };
 
 /// Everything that a status page says, at one moment. Immutable once it is shared.
@@ -73,7 +104,7 @@ struct public_page {
   std::vector<public_monitor> monitors;  ///< In the page's order.
   /// Newest first. Titles and texts of monitors' incidents use the names that the page shows.
   std::vector<incident_report> open_incidents;
-  std::vector<incident_report> past_incidents;  ///< Resolved in the last 14 days.
+  std::vector<incident_report> past_incidents;  ///< Resolved in the days that bars show.
   timestamp at;
   uint64_t index = 0;  ///< Log index up to which the replicated state is in it.
 };

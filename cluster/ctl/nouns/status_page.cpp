@@ -56,9 +56,12 @@ std::string render_details(const json::object& answer) {
   });
 }
 
-std::string render_standing(const json::object& answer) {
-  return pages.named(answer) + " is at /status/" +
-         printable(text_of(object_of(answer, pages.member), "slug")) + '\n';
+/// With an address to click.
+renderer standing_at(const std::string& server) {
+  return [server](const json::object& answer) {
+    return pages.named(answer) + " is at " + server + "/status/" +
+           printable(text_of(object_of(answer, pages.member), "slug")) + '\n';
+  };
 }
 
 result<void> list_pages(context& with, const list_page& page) {
@@ -118,14 +121,14 @@ result<void> create_page(context& with, const page_arguments& wanted) {
   with.doing = "create status page \"" + wanted.name.value() + '"';
   const auto body = fields_of(with, wanted);
   if (!body) return body.failure();
-  return create_one(with, pages, *body, render_standing);
+  return create_one(with, pages, *body, standing_at(with.api.server()));
 }
 
 result<void> update_page(context& with, const std::string& id, const page_arguments& wanted) {
   with.doing = "update status page " + id;
   const auto body = fields_of(with, wanted);
   if (!body) return body.failure();
-  return update_one(with, pages, id, *body, render_standing);
+  return update_one(with, pages, id, *body, standing_at(with.api.server()));
 }
 
 void add_list(CLI::App& to, const choose_verb& choose) {

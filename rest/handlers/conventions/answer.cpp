@@ -90,6 +90,7 @@ void answer::complete(http::response& head) const {
   if (from_->applied_index) {
     head.headers.emplace_back("X-Index", std::to_string(from_->applied_index()));
   }
+  if (from_->is_for_all_origins) head.headers.emplace_back("Access-Control-Allow-Origin", "*");
   if (!staleness_.empty()) head.headers.emplace_back("X-Staleness-Ms", staleness_);
 }
 

@@ -42,6 +42,8 @@ class answer {
     std::function<bool(std::string_view code)> lists_error;  ///< Whether the documents do.
     /// How far this node's state is, for the header X-Index; null where answers do not say it.
     std::function<uint64_t()> applied_index;
+    /// Pages of every origin may read what it answers: nothing in it is for one visitor only.
+    bool is_for_all_origins = false;
   };
 
   answer(http::responder to, std::shared_ptr<const origin> from, std::string request_id)

@@ -11,6 +11,7 @@ namespace statushive::rest {
 namespace {
 
 constexpr std::string_view any_origin = "*";
+constexpr std::string_view allowed_origin = "Access-Control-Allow-Origin";
 constexpr std::string_view shown_headers =
     "Content-Disposition, ETag, Location, Retry-After, X-Index, X-Request-Id, X-Staleness-Ms, "
     "RateLimit-Limit, RateLimit-Remaining, RateLimit-Reset";
@@ -51,6 +52,10 @@ std::string wanted_headers(const http::request& request) {
   return all;
 }
 
+bool has_header(const http::response& answer, std::string_view name) {
+  return std::ranges::any_of(answer.headers, [&](const auto& one) { return one.first == name; });
+}
+
 }  // namespace
 
 void add_cors_headers(const settings& current, const http::request& request,
@@ -63,7 +68,7 @@ void add_cors_headers(const settings& current, const http::request& request,
   add("Vary", "Origin");
   const auto origin = admitted_origin(current, request);
   if (!origin) return;
-  add("Access-Control-Allow-Origin", *origin);
+  if (!has_header(answer, allowed_origin)) add(allowed_origin, *origin);
   if (!methods) return add("Access-Control-Expose-Headers", shown_headers);
   add("Access-Control-Allow-Methods", *methods);
   if (const auto headers = wanted_headers(request); !headers.empty()) {

@@ -1,12 +1,17 @@
 #include "rest/handlers/conventions/page_visit.hpp"
 
 #include <algorithm>
+#include <functional>
+#include <optional>
 #include <utility>
+
+#include <boost/algorithm/string/replace.hpp>
 
 #include "rest/handlers/conventions/authentication.hpp"
 #include "rest/handlers/conventions/error_response.hpp"
 #include "rest/handlers/conventions/preferences.hpp"
 #include "rest/http/syntax.hpp"
+#include "rest/public/page_address.hpp"
 #include "rest/public/page_documents.hpp"
 
 namespace statushive::rest {
@@ -22,18 +27,40 @@ void add_html_headers(const std::string& policy, http::response& to) {
   to.headers.emplace_back("Referrer-Policy", "no-referrer");
 }
 
+/// The form for one visitor, with the server's address in it. Another address has another tag.
+rendered_page::form addressed(const rendered_page::form& form, const std::string& address) {
+  rendered_page::form made{.media_type = form.media_type, .plain = {}, .gzip = {}, .etag = {}};
+  made.plain = boost::replace_all_copy(form.plain, server_mark, address);
+  made.etag = form.etag;
+  made.etag.insert(made.etag.size() - 1, '-' + std::to_string(std::hash<std::string>()(address)));
+  return made;
+}
+
+void put_page(html_answer page, http::response& to) {
+  to.content_type = html;
+  to.body = std::move(page.html);
+  add_html_headers(page.policy, to);
+  to.headers.emplace_back("X-Content-Type-Options", "nosniff");
+  to.headers.emplace_back("X-Robots-Tag", "noindex");
+}
+
 /// An error as a page, with the error's status and headers.
 http::response as_page(const error& why, html_answer page) {
   auto response = error_response(why);
-  response.content_type = html;
-  response.body = std::move(page.html);
-  add_html_headers(page.policy, response);
-  response.headers.emplace_back("X-Content-Type-Options", "nosniff");
-  response.headers.emplace_back("X-Robots-Tag", "noindex");
+  put_page(std::move(page), response);
   return response;
 }
 
+page_language language_of(const http::request& request) {
+  return prefers_french(request) ? page_language::french : page_language::english;
+}
+
 }  // namespace
+
+void greet_browser(const http::request& request, http::response& to) {
+  if (to.status != 404 || request.path.starts_with("/api/") || !takes_html(request)) return;
+  put_page(start_page(language_of(request), request.path), to);
+}
 
 std::string pass_cookie_of(std::string_view slug) {
   return std::string(pass_cookie).append(slug);
@@ -62,24 +89,29 @@ page_visitor visitor_of(const session_gateway& sessions, const http::request& re
   return who;
 }
 
-page_visit::page_visit(const http::request& request, answer to)
+page_visit::page_visit(const http::request& request, const outside_address& outside, answer to)
     : to_(std::move(to)),
+      path_(request.path),
+      address_(outside.of(request)),
       takes_gzip_(rest::takes_gzip(request)),
       takes_html_(rest::takes_html(request)),
-      prefers_french_(rest::prefers_french(request)) {
+      language_(language_of(request)) {
   if (const auto* known = request.header("if-none-match")) known_etags_ = *known;
 }
 
 void page_visit::send(const published_page& page, rendered_page::form rendered_page::*which) const {
-  const auto& form = page.forms.*which;
+  const auto& shared = page.forms.*which;
+  // One that is not packed has a mark.
+  const auto own = shared.gzip.empty() ? std::optional(addressed(shared, address_)) : std::nullopt;
+  const auto& form = own ? *own : shared;
   http::response response;
   response.content_type = form.media_type;
-  response.headers = {{"ETag", form.etag}, {"Vary", "Accept-Encoding"}};
+  response.headers = {{"ETag", form.etag}, {"Vary", own ? "X-Forwarded-Proto" : "Accept-Encoding"}};
   if (which == &rendered_page::html) add_html_headers(page.forms.html_policy, response);
   if (knows(form.etag)) {
     response.status = 304;
     response.content_type.clear();
-  } else if (takes_gzip_) {
+  } else if (takes_gzip_ && !own) {
     response.headers.emplace_back("Content-Encoding", "gzip");
     response.body = form.gzip;
   } else {
@@ -95,13 +127,12 @@ void page_visit::send(const published_page& page, http::response whole) const {
 
 void page_visit::fail(const error& why) const {
   if (!takes_html_ || why.code() != errc::not_found) return to_.fail(why);
-  const auto language = prefers_french_ ? page_language::french : page_language::english;
-  to_.send(as_page(why, missing_page(language)));
+  to_.send(as_page(why, path_ == "/" ? start_page(language_, path_) : missing_page(language_)));
 }
 
 void page_visit::ask_password(const error& why, const result<status_page_spec>& cover) const {
   if (!takes_html_ || !cover) return to_.fail(why);
-  to_.send(as_page(why, password_page(*cover, why.reason() == "wrong_page_password")));
+  to_.send(as_page(why, password_page(*cover, path_, why.reason() == "wrong_page_password")));
 }
 
 /// Weakly, as RFC 9110, 13.1.2 wants it: the tags are without commas.

@@ -5,14 +5,16 @@
 #include "actors/gateway/public_page_gateway.hpp"
 #include "actors/gateway/session_gateway.hpp"
 #include "rest/handlers/conventions/answer.hpp"
+#include "rest/handlers/conventions/outside_address.hpp"
 #include "rest/http/message.hpp"
 
 namespace statushive::rest {
 
-/// What the routes of status pages ask. Both outlive the routes.
+/// What the routes of status pages ask. The gateways outlive the routes.
 struct page_gateways {
   public_page_gateway& pages;
   const session_gateway& sessions;
+  outside_address outside;
 };
 
 /// The name of the cookie that holds a page's pass.
@@ -26,10 +28,10 @@ struct page_gateways {
 /// How one visitor wants a page, and where the answer goes. Outlives the request.
 class page_visit {
  public:
-  page_visit(const http::request& request, answer to);
+  page_visit(const http::request& request, const outside_address& outside, answer to);
 
   /// Sends one of the page's forms, packed and once only where the client can do with that. The
-  /// page as HTML goes with its policy.
+  /// page as HTML goes with its policy, and the server's address to where a form has its mark.
   void send(const published_page& page, rendered_page::form rendered_page::*which) const;
   /// What is made for one request, with the same headers.
   void send(const published_page& page, http::response whole) const;
@@ -43,11 +45,16 @@ class page_visit {
   [[nodiscard]] bool knows(const std::string& etag) const;
 
   answer to_;
+  std::string path_;
+  std::string address_;      ///< Of the server, as the visitor knows it.
   std::string known_etags_;  ///< The header If-None-Match.
   bool takes_gzip_ = false;
   bool takes_html_ = false;
-  bool prefers_french_ = false;
+  page_language language_;
 };
+
+/// Of an answer to a path that is no route: a browser gets words for people in place of JSON.
+void greet_browser(const http::request& request, http::response& to);
 
 /// Headers that a page's answers have in common: how long it may be kept, and whether search
 /// engines may.

@@ -8,6 +8,7 @@
 #include "proto/vocabulary/text.hpp"
 #include "rest/handlers/conventions/authentication.hpp"
 #include "rest/handlers/conventions/content_type.hpp"
+#include "rest/handlers/conventions/error_response.hpp"
 #include "rest/handlers/conventions/request_terms.hpp"
 #include "rest/handlers/conventions/source_address.hpp"
 #include "rest/json/routes/error_codes.hpp"
@@ -23,6 +24,7 @@ struct served_route : answer::origin {
   bool counts_address = false;  ///< Where people may try passwords, or end sessions.
   /// Whether programs use it: it may need the apikey, and their sessions go from node to node.
   bool is_for_programs = false;
+  bool is_page = false;  ///< For people, with relative links.
 
   served_route(api_route what, std::shared_ptr<const edge> with)
       : declared(std::move(what)),
@@ -33,6 +35,9 @@ struct served_route : answer::origin {
         is_for_programs(
             declared.about.pattern.starts_with("/auth/") ||
             (declared.about.pattern.starts_with("/api/") && !declared.about.is_for_visitors)) {
+    is_page = declared.about.answer.content_type.starts_with("text/html");
+    is_for_all_origins = declared.about.method == http::method::get &&
+                         (declared.about.is_for_visitors || declared.about.group == "Documents");
     route = std::string(http::name_of(declared.about.method)) + ' ' + declared.about.pattern;
     log = shared->log;
     std::set<std::string_view> codes;
@@ -148,6 +153,18 @@ result<api_request> checked_request(const served_route& route, const http::reque
   return api_request{request, *std::move(who), *std::move(query), *std::move(body)};
 }
 
+/// The same address without the slash at its end, from which relative links would lead elsewhere.
+http::response without_slash(const http::request& request) {
+  auto path = std::string_view(request.path);
+  path.remove_suffix(1);
+  const auto query = std::min(request.target.find('?'), request.target.size());
+  auto response = json_response(302, {});
+  response.content_type.clear();
+  response.headers.emplace_back("Location", "../" + std::string(path.substr(path.rfind('/') + 1)) +
+                                                request.target.substr(query));
+  return response;
+}
+
 void handle(const served_route& route, const http::request& request, answer to) {
   for (size_t i = 0; i < request.parameters.size(); ++i) {
     const auto& [name, value] = request.parameters[i];
@@ -157,6 +174,9 @@ void handle(const served_route& route, const http::request& request, answer to) 
     auto meant = request;  // People type `/status/ACME` as it is printed.
     meant.parameters[i].second = std::move(small);
     return handle(route, meant, std::move(to));
+  }
+  if (route.is_page && request.path.size() > 1 && request.path.ends_with('/')) {
+    return to.send(without_slash(request));
   }
   if (route.is_for_programs && route.declared.about.method == http::method::get) {
     const auto age = route.shared->position.staleness();

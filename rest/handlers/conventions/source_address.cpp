@@ -48,18 +48,24 @@ std::vector<std::string_view> forwarded_for(const http::request& request) {
   return entries;
 }
 
+bool is_one_of(std::span<const cidr> ranges, const ip_address& address) {
+  return std::ranges::any_of(ranges, [&](const cidr& range) { return range.contains(address); });
+}
+
 }  // namespace
 
-std::string source_address(const http::request& request, std::span<const cidr> trusted_proxies) {
-  const auto is_trusted = [&](const ip_address& address) {
-    return std::any_of(trusted_proxies.begin(), trusted_proxies.end(),
-                       [&](const cidr& range) { return range.contains(address); });
-  };
+bool is_from(const http::request& request, std::span<const cidr> proxies) {
+  if (proxies.empty()) return false;
   const auto peer = ip_address::parse(request.peer_address);
-  if (!peer || !is_trusted(*peer)) return request.peer_address;
-  auto source = *peer;
+  return peer && is_one_of(proxies, *peer);
+}
+
+std::string source_address(const http::request& request, std::span<const cidr> trusted_proxies) {
+  if (!is_from(request, trusted_proxies)) return request.peer_address;
+  auto source = *ip_address::parse(request.peer_address);
   const auto entries = forwarded_for(request);
-  for (auto entry = entries.rbegin(); entry != entries.rend() && is_trusted(source); ++entry) {
+  for (auto entry = entries.rbegin(); entry != entries.rend() && is_one_of(trusted_proxies, source);
+       ++entry) {
     const auto before = parse_entry(*entry);
     if (!before) break;
     source = *before;

@@ -32,23 +32,18 @@ badge status_badge(const public_monitor& of) {
   return {"status", "unknown", badge_none};
 }
 
-struct uptime_window {
+struct named_window {
   std::array<std::string_view, 3> names;  ///< Uptime Kuma counts hours.
-  std::optional<uint32_t> public_monitor::*uptime;
+  public_window what;
 };
-constexpr auto windows = std::to_array<uptime_window>(
-    {{{"24h", "24", "1d"}, &public_monitor::uptime_24h_basis_points},
-     {{"7d", "168", "168h"}, &public_monitor::uptime_7d_basis_points},
-     {{"30d", "720", "720h"}, &public_monitor::uptime_30d_basis_points},
-     {{"90d", "2160", "2160h"}, &public_monitor::uptime_90d_basis_points}});
+constexpr auto windows =
+    std::to_array<named_window>({{{"24h", "24", "1d"}, public_window::hours_24},
+                                 {{"7d", "168", "168h"}, public_window::days_7},
+                                 {{"30d", "720", "720h"}, public_window::days_30},
+                                 {{"90d", "2160", "2160h"}, public_window::days_90}});
 
-std::optional<badge> uptime_badge(const public_monitor& of, std::string_view window) {
-  const auto found = std::find_if(windows.begin(), windows.end(), [&](const uptime_window& one) {
-    return std::find(one.names.begin(), one.names.end(), window) != one.names.end();
-  });
-  if (found == windows.end()) return {};
-  const auto label = "uptime " + std::string(found->names[0]);
-  const auto points = of.*found->uptime;
+badge uptime_badge(const std::string& label, const public_sums& past) {
+  const auto& points = past.uptime_basis_points;
   if (!points) return badge{label, "no data", badge_none};
   std::array<char, 16> text{};
   std::snprintf(text.data(), text.size(), "%u.%02u%%", *points / 100, *points % 100);
@@ -56,18 +51,23 @@ std::optional<badge> uptime_badge(const public_monitor& of, std::string_view win
   return badge{label, text.data(), colour};
 }
 
-badge time_badge(std::string label, std::optional<uint32_t> ms) {
-  if (!ms) return {std::move(label), "no data", badge_none};
-  return {std::move(label), std::to_string(*ms) + " ms", badge_info};
+badge response_badge(const std::string& label, const public_sums& past) {
+  const auto& ms = past.response_ms;
+  if (!ms) return {label, "no data", badge_none};
+  return {label, (*ms == 0 ? "<1" : std::to_string(*ms)) + " ms", badge_info};
 }
 
-badge average_badge(const public_monitor& of) {
-  uint64_t sum = 0;
-  for (const auto& one : of.responses)
-    sum += one.average_ms;
-  const auto count = of.responses.size();
-  return time_badge("response 24h",
-                    count == 0 ? std::nullopt : std::optional(static_cast<uint32_t>(sum / count)));
+/// A badge of one of the windows, which it names behind `label`.
+maker badge_of(badge (*make)(const std::string& label, const public_sums& past), std::string label,
+               std::string_view window) {
+  const auto found = std::ranges::find_if(windows, [&](const named_window& one) {
+    return std::ranges::find(one.names, window) != one.names.end();
+  });
+  if (found == windows.end()) return [](const public_monitor&) { return std::nullopt; };
+  label.append(" ").append(found->names[0]);
+  return [make, label = std::move(label), what = found->what](const public_monitor& of) {
+    return make(label, of.past[what]);
+  };
 }
 
 void answer_badge(const published_page& page, const monitor_id& id, const std::string* label,
@@ -120,25 +120,29 @@ std::vector<api_route> badge_routes(public_page_gateway& pages) {
                         serve(pages, request, to, choose(request.http));
                       }});
   };
-  const auto always = [](auto make) {
-    return [make](const http::request&) -> maker { return make; };
+  const auto add_window = [&](std::string_view name, auto make, const char* label,
+                              std::string_view usual, std::string_view summary) {
+    add(name, summary, [=](const http::request&) { return badge_of(make, label, usual); });
   };
-  const auto day = [](const public_monitor& of) { return uptime_badge(of, "24h"); };
-  const auto month = [](const public_monitor& of) { return uptime_badge(of, "30d"); };
-  const auto latest = [](const public_monitor& of) { return time_badge("ping", of.response_ms); };
-  const auto chosen = [](const http::request& request) -> maker {
-    return [window = request.parameter("window")](const public_monitor& of) {
-      return uptime_badge(of, window);
-    };
+  const auto add_windows = [&](const std::string& name, auto make, const char* label,
+                               std::string_view summary) {
+    add_window(name, make, label, "24h", summary);
+    add(name + "/:window", summary, [=](const http::request& request) {
+      return badge_of(make, label, request.parameter("window"));
+    });
   };
-  add("status.svg", "Draws a monitor's state.", always(status_badge));
-  add("uptime.svg", "Draws a monitor's uptime of 30 days.", always(month));
-  add("response.svg", "Draws a monitor's mean response time.", always(average_badge));
-  add("uptime/:window", "Draws a monitor's uptime of a time.", chosen);
-  add("status", "Draws a monitor's state, as Uptime Kuma does.", always(status_badge));
-  add("uptime", "Draws a monitor's uptime of a day.", always(day));
-  add("ping", "Draws a monitor's latest response time.", always(latest));
-  add("avg-response", "Draws a monitor's mean response time of a day.", always(average_badge));
+  const auto status = [](const http::request&) -> maker { return status_badge; };
+  add("status.svg", "Draws a monitor's state.", status);
+  add("status", "Draws a monitor's state, as Uptime Kuma does.", status);
+  add_window("uptime.svg", uptime_badge, "uptime", "30d", "Draws a monitor's uptime of 30 days.");
+  add_window("response.svg", response_badge, "response", "24h",
+             "Draws a monitor's mean response time.");
+  // Under the names of Uptime Kuma (server/routers/api-router.js), which are without a window for a
+  // day.
+  add_windows("uptime", uptime_badge, "uptime", "Draws a monitor's uptime of a time.");
+  add_windows("ping", response_badge, "ping", "Draws a monitor's mean response time of a time.");
+  add_windows("avg-response", response_badge, "response",
+              "Draws a monitor's mean response time of a time.");
   return routes;
 }
 

@@ -18,6 +18,18 @@ namespace {
 using handler = std::function<void(const api_request&, const answer&)>;
 using page_form = rendered_page::form rendered_page::*;
 
+/// What Statuspage's API has, by its paths. There are no maintenances here.
+constexpr std::pair<std::string_view, page_form> v2_forms[] = {
+    {"summary.json", &rendered_page::summary},
+    {"status.json", &rendered_page::status},
+    {"components.json", &rendered_page::components},
+    {"incidents.json", &rendered_page::incidents},
+    {"incidents/unresolved.json", &rendered_page::unresolved_incidents},
+    {"scheduled-maintenances.json", &rendered_page::scheduled_maintenances},
+    {"scheduled-maintenances/upcoming.json", &rendered_page::scheduled_maintenances},
+    {"scheduled-maintenances/active.json", &rendered_page::scheduled_maintenances},
+};
+
 constexpr std::string_view html = "text/html; charset=utf-8";
 constexpr std::string_view json = "application/json";
 constexpr std::string_view events = "text/event-stream";
@@ -25,19 +37,29 @@ constexpr std::string_view events = "text/event-stream";
 const std::vector<std::string_view> page_errors = {"not_found", "page_password_required",
                                                    "queue_full", "stopping", "storage_failed"};
 
-page_name slug_of(const http::request& request) {
-  return {page_name::kind::slug, request.parameter("slug")};
+/// Which page a request is about.
+struct wanted_page {
+  page_name::kind what;
+  std::string text;
+
+  [[nodiscard]] page_name name() const { return {what, text}; }
+};
+
+/// By its slug in the path, in which people type capitals, else by the domain that they came to.
+wanted_page page_of(const page_gateways& with, const http::request& request) {
+  for (const auto& [name, value] : request.parameters) {
+    if (name == "slug") return {page_name::kind::slug, ascii_lower(value)};
+  }
+  return {page_name::kind::domain, with.outside.host_of(request)};
 }
 
 /// Gives the page to `use`, or says why not.
 template <class Use>
-void visit(const page_gateways& with, const page_name& which, const http::request& request,
-           const answer& to, Use use) {
-  const page_visit seen(request, to);
-  const auto cover = [&pages = with.pages, what = which.what, text = std::string(which.text)] {
-    return pages.cover({what, text});
-  };
-  with.pages.show(which, visitor_of(with.sessions, request, which),
+void visit(const page_gateways& with, const http::request& request, const answer& to, Use use) {
+  const page_visit seen(request, with.outside, to);
+  const auto which = page_of(with, request);
+  const auto cover = [&pages = with.pages, which] { return pages.cover(which.name()); };
+  with.pages.show(which.name(), visitor_of(with.sessions, request, which.name()),
                   [seen, cover, use = std::move(use)](const result<shared_page>& page) {
                     if (page) return use(seen, **page);
                     const auto& why = page.failure();
@@ -48,53 +70,50 @@ void visit(const page_gateways& with, const page_name& which, const http::reques
 
 handler showing(const page_gateways& with, page_form which) {
   return [with, which](const api_request& request, const answer& to) {
-    visit(with, slug_of(request.http), request.http, to,
+    visit(with, request.http, to,
           [which](const page_visit& seen, const published_page& page) { seen.send(page, which); });
-  };
-}
-
-/// The page whose own domain the request came to.
-handler showing_domain(const page_gateways& with) {
-  return [with](const api_request& request, const answer& to) {
-    const auto* host = request.http.header("host");
-    auto domain = ascii_lower(host == nullptr ? std::string_view() : std::string_view(*host));
-    domain.resize(std::min(domain.find(':'), domain.size()));
-    if (domain.ends_with('.')) domain.pop_back();
-    visit(with, {page_name::kind::domain, domain}, request.http, to,
-          [](const page_visit& seen, const published_page& page) {
-            seen.send(page, &rendered_page::html);
-          });
   };
 }
 
 handler showing_logo(const page_gateways& with) {
   return [with](const api_request& request, const answer& to) {
-    visit(with, slug_of(request.http), request.http, to,
-          [](const page_visit& seen, const published_page& page) {
-            const auto& logo = page.content.page.spec.logo;
-            if (!logo) {
-              return seen.to().fail(error(errc::not_found, "not_found", "the page has no logo"));
-            }
-            http::response picture;
-            picture.content_type = logo->media_type;
-            picture.body = logo->bytes;
-            picture.headers = {{"Content-Security-Policy", std::string(logo_policy)}};
-            seen.send(page, std::move(picture));
-          });
+    visit(with, request.http, to, [](const page_visit& seen, const published_page& page) {
+      const auto& logo = page.content.page.spec.logo;
+      if (!logo) {
+        return seen.to().fail(error(errc::not_found, "not_found", "the page has no logo"));
+      }
+      http::response picture;
+      picture.content_type = logo->media_type;
+      picture.body = logo->bytes;
+      picture.headers = {{"Content-Security-Policy", std::string(logo_policy)}};
+      seen.send(page, std::move(picture));
+    });
   };
 }
 
-handler showing_widget(const page_gateways& with) {
+/// A document that is made for each request.
+handler showing(const page_gateways& with, html_answer (*make)(const public_page&)) {
+  return [with, make](const api_request& request, const answer& to) {
+    visit(with, request.http, to, [make](const page_visit& seen, const published_page& page) {
+      auto made = make(page.content);
+      http::response document;
+      document.content_type = html;
+      document.body = std::move(made.html);
+      document.headers = {{"Content-Security-Policy", std::move(made.policy)}};
+      seen.send(page, std::move(document));
+    });
+  };
+}
+
+/// Statuspage's clients ask the page's own domain.
+handler showing_v2(const page_gateways& with) {
   return [with](const api_request& request, const answer& to) {
-    visit(with, slug_of(request.http), request.http, to,
-          [](const page_visit& seen, const published_page& page) {
-            auto made = widget(page.content);
-            http::response frame;
-            frame.content_type = html;
-            frame.body = std::move(made.html);
-            frame.headers = {{"Content-Security-Policy", std::move(made.policy)}};
-            seen.send(page, std::move(frame));
-          });
+    for (const auto& [name, form] : v2_forms) {
+      if (request.http.path == "/api/v2/" + std::string(name)) {
+        return showing(with, form)(request, to);
+      }
+    }
+    to.fail(error(errc::not_found, "not_found", "there is no such document"));
   };
 }
 
@@ -102,9 +121,9 @@ handler following(const page_gateways& with) {
   return [with](const api_request& request, const answer& to) {
     const auto* last = request.http.header("last-event-id");
     const auto after = last == nullptr ? std::nullopt : event_position::parse(*last);
-    const auto which = slug_of(request.http);
-    with.pages.follow(std::string(which.text), visitor_of(with.sessions, request.http, which),
-                      after, [to](result<page_stream> stream) {
+    const auto which = page_of(with, request.http);
+    with.pages.follow(which.text, visitor_of(with.sessions, request.http, which.name()), after,
+                      [to](result<page_stream> stream) {
                         if (!stream) return to.fail(stream.failure());
                         http::response head;
                         head.content_type = events;
@@ -133,29 +152,28 @@ std::optional<std::string> form_field(std::string_view body, std::string_view wa
   return {};
 }
 
-/// Leads back to the page, which the cookie opens.
-http::response entered(const page_pass& pass, bool is_secure) {
+/// Leads back to the page from below it; the cookie opens it.
+http::response entered(const page_pass& pass, bool is_by_https) {
   const auto seconds = std::chrono::seconds(page_pass_life).count();
   auto response = json_response(303, {});
   response.content_type.clear();
-  response.headers.emplace_back("Location", "/status/" + pass.slug);
+  response.headers.emplace_back("Location", "../" + pass.slug);
   response.headers.emplace_back("Set-Cookie", pass_cookie_of(pass.slug) + '=' + pass.text +
                                                   "; Path=/; Max-Age=" + std::to_string(seconds) +
                                                   "; HttpOnly; SameSite=Lax" +
-                                                  (is_secure ? "; Secure" : ""));
+                                                  (is_by_https ? "; Secure" : ""));
   return response;
 }
 
 handler entering(const page_gateways& with) {
   return [with](const api_request& request, const answer& to) {
-    const page_visit seen(request.http, to);
-    const auto slug = request.http.parameter("slug");
-    const auto* scheme = request.http.header("x-forwarded-proto");
-    const bool is_secure = scheme != nullptr && *scheme == "https";
+    const page_visit seen(request.http, with.outside, to);
+    const auto slug = page_of(with, request.http).text;
     const auto password = form_field(request.http.body, "password");
     with.pages.enter(slug, password.value_or(""), request.who.source_address,
-                     [seen, slug, is_secure, &pages = with.pages](const result<page_pass>& pass) {
-                       if (pass) return seen.to().send(entered(*pass, is_secure));
+                     [seen, slug, is_by_https = is_secure(request.http),
+                      &pages = with.pages](const result<page_pass>& pass) {
+                       if (pass) return seen.to().send(entered(*pass, is_by_https));
                        const auto& why = pass.failure();
                        if (why.reason() != "wrong_page_password") return seen.fail(why);
                        seen.ask_password(why, pages.cover({page_name::kind::slug, slug}));
@@ -181,28 +199,26 @@ std::vector<api_route> public_page_routes(const page_gateways& with) {
     return routes.emplace_back(api_route{std::move(about), std::move(serve)}).about;
   };
   const std::string page = "/status/:slug";
-  const auto v2 = page + "/api/v2/";
-  add(get, "/", "Shows the status page that has the domain.", html, showing_domain(with));
+  add(get, "/", "Shows the status page that has the domain.", html,
+      showing(with, &rendered_page::html));
+  add(get, "/api/v2/:document", "Shows the page that has the domain as Statuspage does.", json,
+      showing_v2(with));
+  add(get, "/api/v2/:group/:document", "Shows the page that has the domain as Statuspage does.",
+      json, showing_v2(with));
   add(get, page, "Shows a status page.", html, showing(with, &rendered_page::html));
   add(get, page + ".json", "Shows a status page as JSON.", json,
       showing(with, &rendered_page::json));
   add(get, page + "/feed.atom", "Shows a status page's incidents as a feed.",
       "application/atom+xml; charset=utf-8", showing(with, &rendered_page::atom));
-  add(get, v2 + "summary.json", "Shows a page as Statuspage's summary.", json,
-      showing(with, &rendered_page::summary));
-  add(get, v2 + "status.json", "Shows a page as Statuspage's status.", json,
-      showing(with, &rendered_page::status));
-  add(get, v2 + "components.json", "Shows a page as Statuspage's components.", json,
-      showing(with, &rendered_page::components));
-  add(get, v2 + "incidents.json", "Shows a page as Statuspage's incidents.", json,
-      showing(with, &rendered_page::incidents));
-  add(get, v2 + "incidents/unresolved.json", "Shows a page as Statuspage's open incidents.", json,
-      showing(with, &rendered_page::unresolved_incidents));
-  add(get, v2 + "scheduled-maintenances.json", "Shows a page as Statuspage's maintenances.", json,
-      showing(with, &rendered_page::scheduled_maintenances));
+  for (const auto& [name, form] : v2_forms) {
+    add(get, page + "/api/v2/" + std::string(name), "Shows a page as Statuspage does.", json,
+        showing(with, form));
+  }
+  add(get, page + "/history", "Shows a status page's past incidents.", html,
+      showing(with, history_page));
   add(get, page + "/logo", "Shows a status page's logo.", "image/*", showing_logo(with));
   add(get, page + "/widget", "Shows how all is, for a frame in another page.", html,
-      showing_widget(with));
+      showing(with, widget));
   add(get, page + "/events", "Tells what changes on a status page.", events, following(with))
       .errors.push_back("too_many_streams");
   auto& login = add(post, page + "/login", "Takes a status page's password.", "", entering(with));

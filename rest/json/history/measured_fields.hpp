@@ -21,10 +21,10 @@ template <class Shown>
            .is_nullable = true,
            .low = 4,
            .high = 6,
-           .meaning = {"Percentage of the checks with a result that found it up, with two "
-                       "decimals, rounded down; null without one.",
-                       "Le pourcentage des vérifications concluantes qui l'ont trouvé en ligne, à "
-                       "deux décimales, arrondi par défaut ; null sans aucune."},
+           .meaning = {"Percentage of the checked time in which it was up, with two decimals, "
+                       "rounded down; null without a result.",
+                       "Le pourcentage du temps vérifié où il était en ligne, à deux décimales, "
+                       "arrondi par défaut ; null sans résultat."},
            .example = "\"99.95\""},
           [](json_writer& to, const Shown& from) {
             const auto& share = from.measured.uptime_basis_points;

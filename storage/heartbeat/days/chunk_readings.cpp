@@ -409,10 +409,15 @@ result<std::vector<series_point>> chunk_readings::series(const question& asked,
                                                          std::chrono::seconds step) const {
   if (step >= std::chrono::days(1)) return series_of_days(asked, step);
   std::vector<series_point> points;
+  stretch_counter counter;
   auto visited = visit(asked, [&](const heartbeat& beat) {
     const auto from = beat.slot - (beat.slot - asked.slots.from) % step;
-    if (points.empty() || points.back().from != from) points.push_back({from, {}});
-    points.back().counts.add(beat);
+    if (points.empty() || points.back().from != from) {
+      points.push_back({from, {}});
+      counter = {};
+    }
+    counter.add(beat);
+    points.back().counts = counter.counts();
     return true;
   });
   if (!visited) return visited.failure();

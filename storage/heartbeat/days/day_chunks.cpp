@@ -95,14 +95,15 @@ std::vector<owned_heartbeat> day_chunks::merged_hour(const hour_pieces& of,
 }
 
 rollup day_chunks::rollup_of(const hour_pieces& of, std::atomic<uint64_t>& damaged) const {
-  rollup counts;
   if (of.is_single()) {
+    rollup counts;
     if (!add_chunk(counts, of.hour, of.first->bytes)) ++damaged;
     return counts;
   }
+  stretch_counter counter;
   for (const auto& one : merged_hour(of, damaged))
-    counts.add(one.beat);
-  return counts;
+    counter.add(one.beat);
+  return counter.counts();
 }
 
 std::vector<owned_heartbeat> day_chunks::heartbeats(std::atomic<uint64_t>& damaged) const {

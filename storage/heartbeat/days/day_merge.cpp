@@ -179,7 +179,7 @@ result<bool> day_merge::merge_rollup(const day_chunks& ours, const monitor_day& 
     }
   }
   if (!best || best == known) return false;
-  changes_.days.push_back({ours.monitor(), day_, encode_day_rollup(*best)});
+  changes_.days.push_back({ours.monitor(), day_, encode_day_rollup(*best, table_->newest_row())});
   return true;
 }
 

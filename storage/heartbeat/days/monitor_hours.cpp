@@ -47,11 +47,11 @@ hour_chunk make_hour_chunk(uint32_t hour, const std::vector<owned_heartbeat>& he
 
 bool add_chunk(rollup& to, uint32_t hour, std::string_view bytes) {
   chunk_reader reader(hour, bytes);
-  rollup counts;
+  stretch_counter counter;
   for (chunk_reader::row row; reader.next(row);)
-    counts.add(row.what->result, row.response_ms);
+    counter.add(row.slot, row.what->result, row.response_ms);
   if (reader.failure()) return false;
-  to.merge(counts);
+  to.merge(counter.counts());
   return true;
 }
 

@@ -11,6 +11,7 @@
 #include "proto/model/account.hpp"
 #include "proto/vocabulary/ids.hpp"
 #include "proto/vocabulary/time.hpp"
+#include "storage/encoding/day_rollup.hpp"
 
 namespace statushive::storage {
 
@@ -32,7 +33,8 @@ inline constexpr std::chrono::days day_rollups_kept{400};
 class retention_table {
  public:
   /// Numbers below `next` have been given out: what is not added of them is deleted.
-  explicit retention_table(monitor_number next) : next_(next) {}
+  explicit retention_table(monitor_number next, day_row newest = day_row::times)
+      : newest_row_(newest), next_(next) {}
 
   void add(const account& owner);
   /// REQUIRES: the account was added.
@@ -50,6 +52,8 @@ class retention_table {
   [[nodiscard]] std::vector<std::pair<monitor_number, timestamp>> cut_monitors() const;
 
   [[nodiscard]] size_t monitors() const { return owners_.size(); }
+  /// The form of day roll-ups that all members of the cluster can read.
+  [[nodiscard]] day_row newest_row() const { return newest_row_; }
 
  private:
   struct account_history {
@@ -58,6 +62,7 @@ class retention_table {
     timestamp cut_before = timestamp::min();
   };
 
+  day_row newest_row_;
   monitor_number next_;
   std::vector<account_history> accounts_;
   std::unordered_map<account_id, uint32_t> account_index_;

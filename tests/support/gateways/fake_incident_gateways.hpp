@@ -11,6 +11,7 @@ class fake_incident_gateway final : public incident_gateway {
   result<incident_report> report_answer = unset_answer();  ///< Of show and add_update.
   result<incident> change_answer = unset_answer();         ///< Of create and update.
   result<void> remove_answer = unset_answer();
+  bool hidden_answer = false;
 
   int calls = 0;
   caller who;
@@ -29,6 +30,7 @@ class fake_incident_gateway final : public incident_gateway {
   void remove(const caller& asking, const incident_id& which, reply<void> answer) override;
   void add_update(const caller& asking, const incident_id& which, incident_note wanted,
                   reply<incident_report> answer) override;
+  [[nodiscard]] bool is_hidden(const incident& /*which*/) const override { return hidden_answer; }
 
  private:
   void asked(const caller& asking, const incident_id& which = {});

@@ -107,6 +107,18 @@ BOOST_AUTO_TEST_CASE(an_option_has_one_name_in_each_place) {
   BOOST_TEST(environment_name(option_named("http")) == "STATUSHIVE_HTTP");
 }
 
+BOOST_AUTO_TEST_CASE(a_public_url_is_kept_as_links_need_it) {
+  node_config config;
+  BOOST_TEST(assign(config, "public-url", {"https://example.com/uptime/"}).has_value());
+  BOOST_TEST(config.public_url == "https://example.com/uptime");
+  BOOST_TEST(assign(config, "public-url", {""}).has_value());
+  BOOST_TEST(config.public_url.empty());
+  for (const auto* odd : {"example.com", "/uptime", "ftp://example.com", "https://example.com/?a=1",
+                          "https://example.com/#top", "https://a@example.com/",
+                          "https://example.com/a&b", "https://example.com/\"x"})
+    BOOST_TEST(!accepts("public-url", odd), odd);
+}
+
 BOOST_AUTO_TEST_CASE(an_option_refuses_values_that_it_does_not_know) {
   BOOST_TEST(accepts("log-level", "trace"));
   BOOST_TEST(!accepts("log-level", "verbose"));

@@ -60,6 +60,23 @@ BOOST_AUTO_TEST_CASE(control_characters_are_those_below_the_space_and_delete) {
     BOOST_TEST(!statushive::has_control_characters(text), text);
 }
 
+BOOST_AUTO_TEST_CASE(pasted_text_loses_what_steers_a_terminal_or_ends_a_document) {
+  using statushive::plain_text;
+  BOOST_TEST(plain_text("tab\tline\nCRLF\r\nend \xf0\x9f\x90\x9d") ==
+             "tab\tline\nCRLF\r\nend \xf0\x9f\x90\x9d");
+  BOOST_TEST(plain_text("one\vtwo\fthree") == "one\ntwo\nthree");
+  BOOST_TEST(plain_text("\x1b[31merror\x1b[0m \x1b[38;5;196mred\x1b[m") == "error red");
+  BOOST_TEST(plain_text("\x1b]0;title\arest \x1b]8;;https://a.example/\x1b\\link\x1b]8;;\x1b\\") ==
+             "rest link");
+  BOOST_TEST(plain_text("a\xef\xbf\xbe"
+                        "b\xef\xbf\xbf"
+                        "c\xef\xbb\xbf") == "abc\xef\xbb\xbf");
+  BOOST_TEST(plain_text(std::string_view("nul\0bell\a del\x7f", 14)) == "nulbell del");
+  for (const std::string_view cut : {"\x1b", "\x1b[", "\x1b[31", "\x1b]0;t", "\x1b]8;;\x1b"})
+    BOOST_TEST(plain_text("a" + std::string(cut)).find('\x1b') == std::string::npos);
+  BOOST_TEST(plain_text("\x1b[31\nnext line") == "\nnext line");
+}
+
 BOOST_AUTO_TEST_CASE(bytes_that_are_no_utf8_are_told) {
   for (const std::string_view text :
        {"\x80", "a\xbf", "\xc0\x80", "\xc1\xbf", "\xc2", "\xc2z", "\xe0\x9f\xbf", "\xe2\x82",

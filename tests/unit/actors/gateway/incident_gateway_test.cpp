@@ -96,6 +96,26 @@ BOOST_AUTO_TEST_CASE(an_incident_goes_from_its_creation_to_its_deletion) {
   BOOST_TEST(show(administrator(), made.id).reason() == "not_found");
 }
 
+BOOST_AUTO_TEST_CASE(an_incident_is_hidden_when_the_accounts_pages_do_not_show_it) {
+  const auto shop = make_monitor("shop");
+  const auto blog = make_monitor("blog");
+  auto made = opened("Payments are slow");
+  BOOST_TEST(!incidents.is_hidden(made), "there is no page to be missing on");
+  const auto page = status_page_id::make(time.now(), random);
+  status_page_spec spec;
+  spec.name = spec.slug = "status";
+  spec.monitors = {{shop.id, "", "", ""}};
+  apply(create_status_page{page, first_account.id, spec});
+  BOOST_TEST(incidents.is_hidden(made));
+  made.spec.monitors = {blog.id};
+  BOOST_TEST(incidents.is_hidden(made));
+  made.spec.monitors = {blog.id, shop.id};
+  BOOST_TEST(!incidents.is_hidden(made));
+  made.spec.monitors = {};
+  made.spec.page = page;
+  BOOST_TEST(!incidents.is_hidden(made));
+}
+
 BOOST_AUTO_TEST_CASE(a_template_gives_what_the_draft_does_not_say) {
   const auto words = made_template();
   incident_draft draft;

@@ -114,12 +114,14 @@ BOOST_AUTO_TEST_CASE(postmortems_have_a_common_bound_with_updates) {
              fitting);
 }
 
-BOOST_AUTO_TEST_CASE(resolved_incidents_are_shown_for_two_weeks) {
+BOOST_AUTO_TEST_CASE(resolved_incidents_are_shown_as_long_as_their_day_has_a_bar) {
   const auto which = open("over", {shop.id});
   resolve(which);
   BOOST_TEST(shown().past_incidents.size() == 1U);
   BOOST_TEST(shown().open_incidents.empty());
-  time.advance(std::chrono::hours(24 * 14 + 1));
+  time.advance(std::chrono::hours(24 * 89));
+  BOOST_TEST(shown().past_incidents.size() == 1U);
+  time.advance(25h);
   BOOST_TEST(shown().past_incidents.empty());
 }
 
@@ -144,12 +146,16 @@ BOOST_AUTO_TEST_CASE(a_page_that_hides_response_times_has_none) {
   actors::page_figures figures;
   figures.of[shop.id].response_ms = 20;
   figures.of[shop.id].responses = {{time.now(), 20}};
+  figures.of[shop.id].past[public_window::days_7] = {9999, 20};
   BOOST_TEST(actors::public_view(known, figures, time.now()).monitors[0].response_ms.value() ==
              20U);
   known.page.spec.shows_response_times = false;
   const auto now = actors::public_view(known, figures, time.now());
   BOOST_TEST(!now.monitors[0].response_ms.has_value());
   BOOST_TEST(now.monitors[0].responses.empty());
+  const auto& week = now.monitors[0].past[public_window::days_7];
+  BOOST_TEST(!week.response_ms.has_value());
+  BOOST_TEST(week.uptime_basis_points.value() == 9999U);
 }
 
 BOOST_AUTO_TEST_CASE(a_page_that_does_not_exist_is_not_found) {
@@ -176,7 +182,11 @@ BOOST_AUTO_TEST_CASE(all_together_is_as_bad_as_its_parts) {
   BOOST_TEST((of({up, degraded, down}) == overall_status::partial_outage));
   BOOST_TEST((of({down, down, paused}) == overall_status::major_outage));
   BOOST_TEST((of({up}, {incident_severity::minor}) == overall_status::degraded));
+  BOOST_TEST((of({up}, {incident_severity::major}) == overall_status::partial_outage));
   BOOST_TEST((of({up}, {incident_severity::critical}) == overall_status::major_outage));
+  BOOST_TEST((of({paused, paused}) == overall_status::paused));
+  BOOST_TEST((of({paused}, {incident_severity::minor}) == overall_status::degraded));
+  BOOST_TEST((of({paused, up}) == overall_status::operational));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -43,7 +43,8 @@ BOOST_AUTO_TEST_CASE(a_monitor_has_ninety_days_the_last_one_today) {
   BOOST_TEST(figures.days.back().checks > 0U);
   BOOST_TEST(figures.days.front().checks == 0U);
   BOOST_TEST(!figures.days.front().uptime_basis_points.has_value());
-  BOOST_TEST(figures.uptime_24h_basis_points.has_value());
+  BOOST_TEST(figures.past[public_window::hours_24].uptime_basis_points.has_value());
+  BOOST_TEST(figures.past[public_window::days_90].response_ms.has_value());
   BOOST_TEST(!figures.responses.empty());
 }
 
@@ -87,7 +88,7 @@ BOOST_AUTO_TEST_CASE(days_that_the_account_may_not_see_are_empty) {
   check(shop, 3);
   const auto figures = measured(nullptr, time.now() + 1h).of.at(shop.id);
   BOOST_TEST(figures.days.back().checks == 0U);
-  BOOST_TEST(!figures.uptime_24h_basis_points.has_value());
+  BOOST_TEST(!figures.past[public_window::hours_24].uptime_basis_points.has_value());
   BOOST_TEST(!figures.response_ms.has_value());
 }
 

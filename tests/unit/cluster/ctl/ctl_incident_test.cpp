@@ -57,6 +57,14 @@ BOOST_AUTO_TEST_CASE(an_incident_is_shown_with_its_updates) {
              "T3    identified  A disk is full\n");
 }
 
+BOOST_AUTO_TEST_CASE(the_servers_hint_is_passed_on) {
+  answer(201, R"({"incident":{"id":"i1","title":"Slow","status":"investigating"},)"
+              R"("hint":"no status page shows it"})");
+  BOOST_TEST(run("incident create Slow") == 0);
+  BOOST_TEST(out.str() == "incident i1 \"Slow\" is investigating\n");
+  BOOST_TEST(err.str() == "hint: no status page shows it\n");
+}
+
 BOOST_AUTO_TEST_CASE(an_incident_is_opened_once_with_what_is_said) {
   answer(201, incident_with("investigating"));
   BOOST_TEST(run_words({"incident", "create", "Orders fail", "--severity", "major", "--message",

@@ -62,7 +62,8 @@ BOOST_AUTO_TEST_CASE(a_page_is_created_with_what_is_said) {
   BOOST_TEST(latest_request() ==
              R"(POST /api/status-pages {"name":"My Status","monitor_ids":["m1","m2"],)"
              R"("domains":["status.example.com"]})");
-  BOOST_TEST(out.str() == "status page p1 \"My Status\" is at /status/my-status\n");
+  BOOST_TEST(out.str() == "status page p1 \"My Status\" is at " + std::string(ctl::default_server) +
+                              "/status/my-status\n");
   answer(409, R"({"error":"the slug x1y is taken","code":"slug_taken","field":"slug"})");
   BOOST_TEST(run("status-page create Mine --slug x1y") == 1);
   BOOST_TEST(err.str() == "error: create status page \"Mine\": the slug x1y is taken\n");

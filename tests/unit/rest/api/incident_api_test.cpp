@@ -79,6 +79,23 @@ BOOST_AUTO_TEST_CASE(the_documented_creation_opens_an_incident_with_its_first_up
   BOOST_TEST(draft.from.is_nil());
 }
 
+BOOST_AUTO_TEST_CASE(who_opens_an_incident_that_no_page_shows_reads_it) {
+  incidents.change_answer = sample_incident();
+  BOOST_TEST(post_to(all, R"({"title":"Slow"})").body.ends_with("\"hint\":null}"));
+  incidents.hidden_answer = true;
+  BOOST_TEST(post_to(all, R"({"title":"Slow"})").body.find("\"hint\":\"no status page shows it") !=
+             std::string::npos);
+}
+
+BOOST_AUTO_TEST_CASE(pasted_text_is_taken_as_it_was_meant) {
+  incidents.change_answer = sample_incident();
+  BOOST_TEST(
+      post_to(all, R"({"title":"\u001b[1mSlow\u001b[0m\uffff","message":"One\u000btwo"})").status ==
+      201);
+  BOOST_TEST(incidents.draft.said.title.value() == "Slow");
+  BOOST_TEST(incidents.draft.message.value() == "One\ntwo");
+}
+
 BOOST_AUTO_TEST_CASE(a_template_stands_in_for_the_title) {
   incidents.change_answer = sample_incident();
   BOOST_TEST(status_and_code(post_to(all, "{}")) == "400 missing_field");

@@ -99,22 +99,22 @@ BOOST_AUTO_TEST_CASE(a_host_that_a_shell_or_browser_could_run_is_not_repeated) {
 BOOST_AUTO_TEST_CASE(docs_leads_to_the_preferred_language) {
   const auto moved = get("/docs");
   BOOST_TEST(moved.status == 302);
-  BOOST_TEST(header_of(moved, "Location") == "/en/docs");
+  BOOST_TEST(header_of(moved, "Location") == "en/docs");
   BOOST_TEST(header_of(moved, "Vary") == "Accept-Language");
 
-  BOOST_TEST(language_for("fr") == "/fr/docs");
-  BOOST_TEST(language_for("FR-ca, en;q=0.5") == "/fr/docs");
-  BOOST_TEST(language_for("de, fr;q=0.8, en;q=0.7") == "/fr/docs");
-  BOOST_TEST(language_for("fr, en") == "/fr/docs");
-  BOOST_TEST(language_for("en;q=0.2, *;q=0.9") == "/fr/docs");
+  BOOST_TEST(language_for("fr") == "fr/docs");
+  BOOST_TEST(language_for("FR-ca, en;q=0.5") == "fr/docs");
+  BOOST_TEST(language_for("de, fr;q=0.8, en;q=0.7") == "fr/docs");
+  BOOST_TEST(language_for("fr, en") == "fr/docs");
+  BOOST_TEST(language_for("en;q=0.2, *;q=0.9") == "fr/docs");
 
-  BOOST_TEST(language_for("en") == "/en/docs");
-  BOOST_TEST(language_for("fr;q=0.5, en;q=0.6") == "/en/docs");
-  BOOST_TEST(language_for("en, fr") == "/en/docs");
-  BOOST_TEST(language_for("fr;q=0") == "/en/docs");
-  BOOST_TEST(language_for("de") == "/en/docs");
-  BOOST_TEST(language_for("*") == "/en/docs");
-  BOOST_TEST(language_for("fr;q=2, fr;q=x, frank") == "/en/docs");
+  BOOST_TEST(language_for("en") == "en/docs");
+  BOOST_TEST(language_for("fr;q=0.5, en;q=0.6") == "en/docs");
+  BOOST_TEST(language_for("en, fr") == "en/docs");
+  BOOST_TEST(language_for("fr;q=0") == "en/docs");
+  BOOST_TEST(language_for("de") == "en/docs");
+  BOOST_TEST(language_for("*") == "en/docs");
+  BOOST_TEST(language_for("fr;q=2, fr;q=x, frank") == "en/docs");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -82,7 +82,7 @@ BOOST_AUTO_TEST_CASE(fifty_monitors_with_ninety_days_are_a_small_page) {
 }
 
 BOOST_AUTO_TEST_CASE(each_form_is_there_plain_and_packed) {
-  const auto answers = render(page_one_down());
+  const auto answers = render(page_one_down(), "https://example.com/uptime");
   for (const auto* form : {&answers.html, &answers.json, &answers.atom, &answers.summary,
                            &answers.status, &answers.components, &answers.incidents,
                            &answers.unresolved_incidents, &answers.scheduled_maintenances}) {
@@ -155,13 +155,13 @@ BOOST_AUTO_TEST_CASE(each_monitor_has_a_bar_for_each_day) {
   bad.failed = 30;
   bad.downtime = 1700s;
   bad.uptime_basis_points = 9791;
+  page.monitors[0].past[public_window::days_45].uptime_basis_points = 9995;
   const auto html = render(page).html.plain;
   const auto bars = between(html, "<div class=\"bars\"", "</div>");
   BOOST_TEST(count(bars, "<i") == 90U);
   BOOST_TEST(count(bars, "<i class=\"none\">") == 2U);
   BOOST_TEST(
       has(bars, "<i class=\"poor\" title=\"9\u00a0Dec: 97.91% uptime, down for 28\u00a0min\">"));
-  // 42 full days of the last 45 and the one with 30 failed checks.
   BOOST_TEST(has(html, "<b class=\"narrow\">99.95% uptime</b>"));
   const auto table = between(html, "<tbody>", "</table>");
   BOOST_TEST(has(table, "<th>17\u00a0Dec – 18\u00a0Dec<td>–<td>–<td>–"));
@@ -228,23 +228,108 @@ BOOST_AUTO_TEST_CASE(machines_read_the_documented_shapes) {
 
 BOOST_AUTO_TEST_CASE(the_question_for_a_password_tells_nothing_but_the_name) {
   const auto page = page_in_french();
-  const auto first = password_page(page.page.spec, false);
+  const auto first = password_page(page.page.spec, "/status/librairie", false);
   BOOST_TEST(has(first.html, "Librairie du Marché"));
-  BOOST_TEST(has(first.html, "action=\"/status/librairie/login\""));
+  BOOST_TEST(has(first.html, "action=\"../status/librairie/login\""));
   BOOST_TEST(!has(first.html, page.page.spec.description));
   BOOST_TEST(!has(first.html, "Ce n’est pas le bon mot de passe"));
   BOOST_TEST(has(first.policy, "form-action 'self'"));
-  BOOST_TEST(has(password_page(page.page.spec, true).html, "Ce n’est pas le bon mot de passe"));
+  const auto again = password_page(page.page.spec, "/status/librairie/login", true);
+  BOOST_TEST(has(again.html, "Ce n’est pas le bon mot de passe"));
+  BOOST_TEST(has(again.html, "action=\"../../status/librairie/login\""));
+  BOOST_TEST(has(password_page(page.page.spec, "/", false).html, "action=\"status/"));
 }
 
-BOOST_AUTO_TEST_CASE(only_the_widget_may_be_framed) {
-  const auto page = page_one_down();
+BOOST_AUTO_TEST_CASE(other_sites_frame_what_they_may) {
+  auto page = page_one_down();
   const auto shown = widget(page);
   BOOST_TEST(has(shown.policy, "frame-ancestors *"));
   BOOST_TEST(has(shown.html, "Partial outage"));
-  BOOST_TEST(has(shown.html, "href=\"/status/meridian\""));
+  BOOST_TEST(has(shown.html, "href=\"../../status/meridian\""));
+  BOOST_TEST(has(render(page).html_policy, "frame-ancestors *"));
+  page.page.spec.is_frameable = false;
   BOOST_TEST(has(render(page).html_policy, "frame-ancestors 'none'"));
-  BOOST_TEST(has(missing_page(page_language::french).policy, "frame-ancestors 'none'"));
+  BOOST_TEST(has(history_page(page).policy, "frame-ancestors 'none'"));
+  BOOST_TEST(has(widget(page).policy, "frame-ancestors *"));
+  for (const auto& notice :
+       {missing_page(page_language::french), start_page(page_language::french, "/login"),
+        password_page(page.page.spec, "/", false)})
+    BOOST_TEST(has(notice.policy, "frame-ancestors 'none'"));
+}
+
+BOOST_AUTO_TEST_CASE(no_link_of_a_page_leaves_the_path_that_it_is_below) {
+  auto page = page_one_down();
+  page.page.spec.logo = page_logo{"image/png", "bytes"};
+  for (const auto& html : {render(page).html.plain, widget(page).html, history_page(page).html,
+                           start_page(page_language::english, "/a/b").html}) {
+    for (const auto* link : {"href=\"/", "src=\"/", "action=\"/", "data-events=\"/"})
+      BOOST_TEST(!has(html, link), link);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(other_programs_get_whole_addresses) {
+  auto page = page_one_down();
+  page.page.spec.domains.clear();
+  const auto known = render(page, "https://example.com/uptime");
+  BOOST_TEST(has(known.summary.plain, "\"url\":\"https://example.com/uptime/status/meridian\""));
+  BOOST_TEST(
+      has(known.atom.plain, "href=\"https://example.com/uptime/status/meridian/feed.atom\""));
+  const auto asked = render(page);
+  BOOST_TEST(has(asked.summary.plain, "\"url\":\"\uffff/status/meridian\""));
+  BOOST_TEST(asked.summary.gzip.empty());
+  BOOST_TEST(!asked.html.gzip.empty());
+  page.page.spec.domains = {"status.example.org"};
+  BOOST_TEST(has(render(page, "https://example.com").incidents.plain,
+                 "\"shortlink\":\"https://status.example.org/status/meridian#incident-"));
+}
+
+BOOST_AUTO_TEST_CASE(one_odd_character_ends_no_feed) {
+  auto page = page_one_down();
+  page.open_incidents.front().incident.spec.title = "a\uffffb\x1b[31mc\ufffe";
+  page.monitors.front().name = "m\x01n";
+  const auto answers = render(page, "https://example.com");
+  BOOST_TEST(has(answers.atom.plain, "<title>abc</title>"));
+  BOOST_TEST(!has(answers.atom.plain, "\uffff"));
+  BOOST_TEST(has(answers.html.plain, ">mn</h"));
+}
+
+BOOST_AUTO_TEST_CASE(older_incidents_have_a_page_of_their_own) {
+  auto page = page_one_down();
+  auto& old = page.past_incidents.back().incident;
+  old.spec.title = "An old story";
+  BOOST_TEST(!has(render(page).html.plain, "/history\""));
+  old.started_at = page.at - 24h * 40;
+  old.resolved_at = old.started_at + 1h;
+  const auto html = render(page).html.plain;
+  BOOST_TEST(!has(html, "An old story"));
+  BOOST_TEST(has(html, "<a href=\"../status/meridian/history\">Older incidents</a>"));
+  BOOST_TEST(has(render(page).atom.plain, "An old story"));
+  const auto history = history_page(page).html;
+  BOOST_TEST(has(history, "An old story"));
+  BOOST_TEST(has(history, "href=\"../../status/meridian\""));
+}
+
+BOOST_AUTO_TEST_CASE(paused_monitors_are_not_waited_for) {
+  auto page = page_all_up();
+  page.overall = overall_status::paused;
+  for (auto& one : page.monitors)
+    one.state = monitor_state::paused;
+  const auto answers = render(page);
+  BOOST_TEST(has(answers.html.plain, "id=\"overall\">Monitoring is paused<"));
+  BOOST_TEST(has(answers.status.plain, "Monitoring Is Paused"));
+  // Programs know no other word for it.
+  BOOST_TEST(has(answers.json.plain, "\"status\":\"unknown\""));
+}
+
+BOOST_AUTO_TEST_CASE(an_answer_within_a_millisecond_is_seen) {
+  auto page = page_all_up();
+  page.monitors.resize(1);
+  page.monitors[0].response_ms = 0;
+  for (auto& one : page.monitors[0].responses)
+    one.average_ms = 0;
+  const auto html = render(page).html.plain;
+  BOOST_TEST(has(html, "<span class=\"ms\">&lt;1\u00a0ms</span>"));
+  BOOST_TEST(has(between(html, "preserveAspectRatio=\"none\"", "</svg>"), "V99"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

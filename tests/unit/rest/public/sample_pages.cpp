@@ -95,10 +95,12 @@ class page_builder {
       to.days.push_back(day);
     }
     const auto share = static_cast<uint32_t>((checks - failed) * 10000 / checks);
-    to.uptime_24h_basis_points = 10000;
-    to.uptime_7d_basis_points = std::min<uint32_t>(10000, share + 3);
-    to.uptime_30d_basis_points = std::min<uint32_t>(10000, share + 1);
-    to.uptime_90d_basis_points = share;
+    using enum public_window;
+    to.past[hours_24].uptime_basis_points = 10000;
+    to.past[days_7].uptime_basis_points = std::min<uint32_t>(10000, share + 3);
+    to.past[days_30].uptime_basis_points = std::min<uint32_t>(10000, share + 1);
+    to.past[days_45].uptime_basis_points = std::min<uint32_t>(10000, share + 1);
+    to.past[days_90].uptime_basis_points = share;
   }
 
   void add_responses(public_monitor& to) {
@@ -122,8 +124,8 @@ void take_down(public_monitor& one, std::chrono::minutes ago) {
   today.failed = static_cast<uint32_t>(ago.count());
   today.downtime = ago;
   today.uptime_basis_points = (today.checks - today.failed) * 10000 / today.checks;
-  one.uptime_24h_basis_points = today.uptime_basis_points;
-  one.uptime_90d_basis_points = *one.uptime_90d_basis_points - 100 * today.failed / 1440;
+  one.past[public_window::hours_24].uptime_basis_points = today.uptime_basis_points;
+  *one.past[public_window::days_90].uptime_basis_points -= 100 * today.failed / 1440;
 }
 
 void add_usual(page_builder& to) {
@@ -228,10 +230,7 @@ public_page page_without_data() {
     one.days.clear();
     one.responses.clear();
     one.response_ms.reset();
-    one.uptime_24h_basis_points.reset();
-    one.uptime_7d_basis_points.reset();
-    one.uptime_30d_basis_points.reset();
-    one.uptime_90d_basis_points.reset();
+    one.past = {};
   }
   return std::move(sample.page);
 }

@@ -24,7 +24,8 @@ int main(int count, char** arguments) {
     write(name + ".policy", answer.policy);
   };
   const auto page = statushive::tests::page_in_french();
-  write_document("password", statushive::rest::password_page(page.page.spec, true));
+  write_document("password",
+                 statushive::rest::password_page(page.page.spec, "/status/meridian", true));
   write_document("missing", statushive::rest::missing_page(statushive::page_language::english));
   write_document("widget", statushive::rest::widget(page));
   for (const auto& one : statushive::tests::sample_pages()) {

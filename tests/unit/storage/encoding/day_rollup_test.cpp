@@ -148,9 +148,9 @@ struct handmade_row {
 };
 
 /// The sample's bytes, which every build writes and reads.
-void check_golden(const std::string& name, const day_rollup& sample) {
+void check_golden(const std::string& name, const day_rollup& sample, day_row version) {
   const auto path = std::string(STATUSHIVE_GOLDEN_DIRECTORY) + '/' + name;
-  const auto written = hex_of(encode_day_rollup(sample));
+  const auto written = hex_of(encode_day_rollup(sample, version));
   if (std::getenv("STATUSHIVE_UPDATE_GOLDEN") != nullptr) std::ofstream(path) << written;
   std::ifstream file(path);
   const std::string golden{std::istreambuf_iterator<char>(file), {}};
@@ -241,8 +241,43 @@ BOOST_AUTO_TEST_CASE(digests_are_the_same_in_every_build) {
   BOOST_TEST(one.value() == 10245814587126830075u);
 }
 
-BOOST_AUTO_TEST_CASE(version_1_is_written_as_it_always_was) {
-  check_golden("day_rollup_v1.hex", day_rollup_of(day, eventful_day()));
+BOOST_AUTO_TEST_CASE(each_version_is_written_as_it_always_was) {
+  const auto sample = day_rollup_of(day, eventful_day());
+  check_golden("day_rollup_v1.hex", sample, day_row::counts);
+  check_golden("day_rollup_v2.hex", sample, day_row::times);
+}
+
+BOOST_AUTO_TEST_CASE(a_day_keeps_for_how_long_each_hours_checks_speak) {
+  const auto same_times = [](const rollup& one, const rollup& other) {
+    return one.timed == other.timed && one.timed_good == other.timed_good &&
+           one.timed_ms == other.timed_ms && one.good_ms == other.good_ms;
+  };
+  auto faster = quiet_day();
+  for (int64_t second = 1; second < 60; ++second)
+    faster.insert(faster.begin() + 599 + second,
+                  beat_at(599 * 60'000 + second * 1000, check_result::down));
+  for (const auto& beats : {quiet_day(), eventful_day(), faster}) {
+    const auto made = day_rollup_of(day, beats);
+    const auto bytes = encode_day_rollup(made);
+    const auto hours = *decode_day_hours(bytes);
+    for (size_t i = 0; i < hours.size(); ++i)
+      BOOST_TEST(same_times(hours[i], made.hours[i]), "hour " << i);
+    BOOST_TEST(same_times(*decode_day_total(bytes), made.total()));
+  }
+  const auto total = *decode_day_total(encode_day_rollup(day_rollup_of(day, faster)));
+  BOOST_TEST(total.down == 59u);
+  BOOST_TEST(*total.uptime_basis_points() == 9993u);  // Not 96.06 %, their share of the checks.
+}
+
+BOOST_AUTO_TEST_CASE(days_of_older_versions_weigh_by_their_checks) {
+  const auto made = day_rollup_of(day, eventful_day());
+  const auto old = *decode_day_total(encode_day_rollup(made, day_row::counts));
+  BOOST_TEST(old.timed == 0u);
+  BOOST_TEST(*old.uptime_basis_points() ==
+             uint64_t{old.up + old.degraded} * 10'000 / (old.up + old.degraded + old.down));
+  // Written again they stay what they are.
+  const auto row = decoded(encode_day_rollup(made, day_row::counts));
+  BOOST_TEST(encode_day_rollup(row) == encode_day_rollup(made, day_row::counts));
 }
 
 BOOST_AUTO_TEST_CASE(random_days_come_back) {
@@ -336,7 +371,7 @@ BOOST_AUTO_TEST_CASE(bytes_cut_short_or_with_more_behind_them_are_refused) {
 
 BOOST_AUTO_TEST_CASE(a_row_of_a_newer_build_is_told_from_a_damaged_one) {
   auto bytes = encode_day_rollup(day_rollup_of(day, quiet_day()));
-  bytes[0] = 2;
+  bytes[0] = 3;
   for (const auto& failure : {decode_day_rollup(bytes).failure(), decode_day_hours(bytes).failure(),
                               decode_day_total(bytes).failure()}) {
     BOOST_TEST((failure.code() == errc::failed_precondition));

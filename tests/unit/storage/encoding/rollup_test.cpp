@@ -96,6 +96,68 @@ BOOST_AUTO_TEST_CASE(uptime_is_rounded_down_and_100_percent_means_no_failed_chec
   BOOST_TEST(*(rollup{.up = UINT32_MAX, .degraded = UINT32_MAX}).uptime_basis_points() == 10'000u);
 }
 
+namespace {
+
+/// Of checks at these seconds.
+rollup stretch(std::initializer_list<std::pair<int, check_result>> checks) {
+  stretch_counter counter;
+  for (const auto& [second, result] : checks)
+    counter.add(from_ms(int64_t{second} * 1000), result, 5);
+  return counter.counts();
+}
+
+rollup steady(int from, int count, int step, check_result result) {
+  stretch_counter counter;
+  for (int i = 0; i < count; ++i)
+    counter.add(from_ms(int64_t{from + i * step} * 1000), result, 5);
+  return counter.counts();
+}
+
+}  // namespace
+
+BOOST_AUTO_TEST_CASE(uptime_is_a_share_of_time_whatever_the_interval_was) {
+  // Ten minutes up, looked at each minute; one minute down, looked at each second.
+  auto day = steady(0, 10, 60, check_result::up);
+  day.merge(steady(600, 60, 1, check_result::down));
+  BOOST_TEST(day.down == 60u);
+  BOOST_TEST(*day.uptime_basis_points() == 9090u);
+  // The other way round.
+  day = steady(0, 60, 1, check_result::up);
+  day.merge(steady(60, 10, 60, check_result::down));
+  BOOST_TEST(*day.uptime_basis_points() == 909u);
+  // The interval changes in one stretch.
+  stretch_counter counter;
+  for (int second = 0; second < 70; second += second < 50 ? 10 : 1)
+    counter.add(from_ms(int64_t{second} * 1000),
+                second < 60 ? check_result::up : check_result::down, 5);
+  BOOST_TEST(*counter.counts().uptime_basis_points() == 8571u);  // 60 s of 70
+}
+
+BOOST_AUTO_TEST_CASE(equal_intervals_give_the_share_of_checks) {
+  using enum check_result;
+  BOOST_TEST(*stretch({{0, up}, {60, down}, {120, up}}).uptime_basis_points() == 6666u);
+  BOOST_TEST(*stretch({{0, down}, {60, up}}).uptime_basis_points() == 5000u);
+  // Nobody checked for a while: that time is nobody's.
+  BOOST_TEST(*stretch({{0, up}, {60, down}, {3000, up}, {3060, up}}).uptime_basis_points() ==
+             7500u);
+  BOOST_TEST(*stretch({{0, down}, {1800, up}, {1860, up}, {1920, up}}).uptime_basis_points() ==
+             7500u);
+  // Without data it tells the distance and nothing else.
+  BOOST_TEST(*stretch({{0, up}, {60, no_data}, {120, down}}).uptime_basis_points() == 5000u);
+  // A check without neighbours weighs as much as the others.
+  auto hours = steady(0, 3, 60, up);
+  hours.merge(stretch({{3600, down}}));
+  BOOST_TEST(*hours.uptime_basis_points() == 7500u);
+  BOOST_TEST(*stretch({{0, down}}).uptime_basis_points() == 0u);
+}
+
+BOOST_AUTO_TEST_CASE(all_is_well_only_without_a_failed_check) {
+  auto year = steady(0, 1'000'000, 30, check_result::up);
+  BOOST_TEST(*year.uptime_basis_points() == 10'000u);
+  year.merge(steady(30'000'000, 2, 1, check_result::down));
+  BOOST_TEST(*year.uptime_basis_points() == 9'999u);
+}
+
 BOOST_AUTO_TEST_CASE(the_mean_response_is_rounded_to_the_nearest) {
   BOOST_TEST((rollup{.down = 3}).average_response_ms().has_value() == false);
   BOOST_TEST(*(rollup{.up = 2, .response_ms_sum = 3}).average_response_ms() == 2u);
