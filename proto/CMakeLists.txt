@@ -18,7 +18,7 @@ statushive_library(
   HEADERS
     answer_field.hpp changes.hpp field.hpp json_value.hpp json_writer.hpp meant.hpp member_type.hpp one_of.hpp
     optional_values.hpp record.hpp record_json.hpp resource.hpp
-  SOURCES field.cpp json_value.cpp json_writer.cpp parse_json.cpp record.cpp record_json.cpp
+  SOURCES field.cpp json_value.cpp json_writer.cpp meant.cpp parse_json.cpp record.cpp record_json.cpp
   PUBLIC proto_vocabulary
   PRIVATE protobuf::libprotobuf Boost::json)
 

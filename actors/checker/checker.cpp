@@ -159,7 +159,7 @@ void checker_state::answer(const look_around& asked, sense with) {
 
 void checker_state::look_while_blind() {
   will_look_again = false;
-  for (const auto& [with, name] : names_of_enum<sense>.entries) {
+  for (const auto& [with, called] : names_of_enum<sense>.entries) {
     if (eyes.is_blind(with) && !eyes.is_looking(with)) run_look(with, eyes.look_again(with));
   }
 }

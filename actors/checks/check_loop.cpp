@@ -16,7 +16,7 @@ namespace {
 constexpr size_t steps_per_turn = 2'000;
 constexpr std::chrono::minutes trust_refresh_interval{1};
 
-dns_client::options dns_options(const check_engine::options& settings) {
+dns_client::options dns_settings(const check_engine::options& settings) {
   dns_client::options options;
   options.servers = settings.dns_servers;
   return options;
@@ -41,7 +41,7 @@ check_loop::check_loop(const options& settings, const current_policy& policy, tl
       trust_(trust),
       trust_due_(std::chrono::steady_clock::now() + trust_refresh_interval),
       deliver_(deliver),
-      names_(events_, dns_options(settings), resolver::limits{}),
+      names_(events_, dns_settings(settings), resolver::limits{}),
       transfers_(events_, trust, settings.body_bytes_max),
       around_{names_, transfers_, trust, *this, settings.redirects_max},
       queue_(settings.per_host_max) {}

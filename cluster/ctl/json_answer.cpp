@@ -82,7 +82,7 @@ std::string age_of_ms(const json::object& from, std::string_view name) {
 }
 
 std::string age_of_time(const json::object& from, std::string_view name, timestamp now) {
-  const auto moment = parse_rfc3339(text_of(from, name));
+  const auto moment = parse_time(text_of(from, name));
   if (!moment) return {};
   // The clock of the node may be ahead.
   const std::chrono::milliseconds age = std::max(now - *moment, timestamp::duration::zero());

@@ -8,6 +8,7 @@
 #include <string>
 
 #include "cluster/control/control_plane.hpp"
+#include "cluster/control/node_trouble.hpp"
 #include "cluster/exchange/questions.hpp"
 #include "cluster/placement/owner_lease.hpp"
 #include "proto/vocabulary/figures.hpp"

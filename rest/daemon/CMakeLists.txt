@@ -4,10 +4,10 @@ statushive_library(
   SOURCES announcement.cpp cluster_connection.cpp event_log.cpp founding.cpp kept_password.cpp logging.cpp loss_log.cpp node.cpp options.cpp own_troubles.cpp
   APART cluster_connection.cpp node.cpp
   PUBLIC
-    proto_model actors_system cluster_admission cluster_control cluster_exchange cluster_identity cluster_link
+    proto_model actors_checks actors_roles actors_system cluster_admission cluster_control cluster_exchange cluster_identity cluster_link
     cluster_placement cluster_reading cluster_replication rest_metrics storage_heartbeat
   PRIVATE
-    actors_gateway actors_checks cluster_certificates rest_handlers rest_http rest_public storage_heartbeat storage_upkeep
+    actors_gateway cluster_certificates rest_handlers rest_http rest_public storage_heartbeat storage_upkeep
     spdlog::spdlog tomlplusplus::tomlplusplus CLI11::CLI11 Boost::json CURL::libcurl)
 target_compile_definitions(rest_daemon PUBLIC STATUSHIVE_VERSION="${PROJECT_VERSION}")
 

@@ -8,6 +8,7 @@
 
 #include "actors/system/monitoring.hpp"
 #include "cluster/control/control_plane.hpp"
+#include "cluster/control/node_trouble.hpp"
 #include "cluster/exchange/questions.hpp"
 #include "cluster/identity/cluster_key.hpp"
 #include "cluster/identity/data_directory.hpp"

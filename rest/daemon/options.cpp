@@ -206,7 +206,7 @@ invocation read_invocation(int argc, const char* const* argv,
       flags.values, [](const auto& option) { return "--" + std::string(option.name); },
       asked.config, mistakes);
   if (const auto email = environment("STATUSHIVE_ADMIN_EMAIL")) {
-    asked.config.admin_email = meant_text({.form = text_form::email}, *email);
+    asked.config.admin_email = meant_text({.name = {}, .form = text_form::email}, *email);
   }
   if (const auto password = environment("STATUSHIVE_ADMIN_PASSWORD"))
     asked.config.admin_password = *password;

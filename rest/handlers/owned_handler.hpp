@@ -9,6 +9,11 @@
 
 namespace statushive::rest {
 
+template <owned_spec Spec>
+[[nodiscard]] shown_resource revision_of(const owned_resource<Spec>& shown) {
+  return {.revision = shown.revision};
+}
+
 /// The five routes of a kind of owned resource. The gateway must outlive them.
 template <owned_spec Spec>
 [[nodiscard]] std::vector<api_route> owned_routes(owned_gateway<Spec>& gateway) {
@@ -19,9 +24,6 @@ template <owned_spec Spec>
   const auto fields = owned_fields<Spec>().fields();
   const std::string collection(kind.collection);
   const auto member = collection + "/:id";
-  constexpr auto revision_of = [](const resource& shown) {
-    return shown_resource{.revision = shown.revision};
-  };
   return {
       {.about = {.method = get,
                  .pattern = collection,
@@ -65,7 +67,7 @@ template <owned_spec Spec>
        .handler =
            [&gateway](const api_request& request, const answer& to) {
              gateway.show(request.who, request.id<strong_id<Spec>>(),
-                          to.with<resource>(200, rendering(one_owned_resource<Spec>()), revision_of));
+                          to.with<resource>(200, rendering(one_owned_resource<Spec>()), revision_of<Spec>));
            }},
       {.about = {.method = put,
                  .pattern = member,
@@ -81,7 +83,7 @@ template <owned_spec Spec>
            [&gateway](const api_request& request, const answer& to) {
              gateway.update(request.who, request.id<strong_id<Spec>>(),
                             owned_fields<Spec>().take(request.body),
-                            to.with<resource>(200, rendering(one_owned_resource<Spec>()), revision_of));
+                            to.with<resource>(200, rendering(one_owned_resource<Spec>()), revision_of<Spec>));
            }},
       {.about = {.method = del,
                  .pattern = member,

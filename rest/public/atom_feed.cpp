@@ -64,8 +64,9 @@ std::string atom_feed(const public_page& page, const std::string& public_url) {
       updated = std::max(updated, one.incident.updated_at);
     }
   }
-  std::ranges::stable_sort(all, std::greater(),
-                           [](const auto* one) { return one->incident.updated_at; });
+  std::ranges::sort(all, std::greater(), [](const auto* one) {
+    return std::pair(one->incident.updated_at, one->incident.id);
+  });
   std::string feed =
       "<?xml version=\"1.0\" encoding=\"utf-8\"?>\n"
       "<feed xmlns=\"http://www.w3.org/2005/Atom\" xml:lang=\"" +

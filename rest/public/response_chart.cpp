@@ -41,7 +41,7 @@ step_means means_of(std::span<const public_response> responses, timestamp until)
 /// The least of 1, 2, 5, 10, 20, ... that is not below the value.
 uint64_t scale_for(uint64_t value) {
   for (uint64_t power = 1;; power *= 10) {
-    for (const uint64_t digit : {1, 2, 5}) {
+    for (const uint64_t digit : {1u, 2u, 5u}) {
       if (digit * power >= value) return digit * power;
     }
   }

@@ -42,7 +42,7 @@
 namespace statushive::storage {
 namespace {
 
-constexpr uint64_t second_ms = 1000;
+constexpr uint64_t whole_second_ms = 1000;
 /// Checks at both ends of an hour speak for some time outside of it.
 constexpr uint64_t hour_timed_ms_max = 4 * 3'600'000;
 constexpr size_t digest_bytes = 8;
@@ -192,10 +192,10 @@ bool is_usual(const rollup& hour, uint64_t step_ms) {
 uint64_t usual_step(const day_hours& hours) {
   for (const auto& hour : hours) {
     if (hour.timed == 0) continue;
-    const auto step = hour.timed_ms / hour.timed / second_ms * second_ms;
+    const auto step = hour.timed_ms / hour.timed / whole_second_ms * whole_second_ms;
     if (step > 0 && is_usual(hour, step)) return step;
   }
-  return second_ms;
+  return whole_second_ms;
 }
 
 void put_times(bit_writer& out, const day_hours& hours, uint64_t step_ms) {
@@ -231,8 +231,8 @@ day_pace read_pace(bit_reader& in, day_row version) {
   if (version == day_row::counts) return {};
   const bool is_steady = in.take(1) != 0;
   const auto step = in.take_gamma();
-  if (step > hour_timed_ms_max / second_ms) in.fail();
-  return {is_steady, in.is_good() ? step * second_ms : 0};
+  if (step > hour_timed_ms_max / whole_second_ms) in.fail();
+  return {is_steady, in.is_good() ? step * whole_second_ms : 0};
 }
 
 /// All that stands before the sketch.
@@ -421,7 +421,7 @@ std::string encode_day_rollup(const day_rollup& value, day_row newest) {
       std::ranges::all_of(value.hours, [&](const rollup& hour) { return is_usual(hour, step_ms); });
   if (version == day_row::times) {
     bits.put(is_steady ? 1 : 0, 1);
-    bits.put_gamma(step_ms / second_ms);
+    bits.put_gamma(step_ms / whole_second_ms);
   }
   put_counts(bits, value.hours);
   if (version == day_row::times && !is_steady) put_times(bits, value.hours, step_ms);

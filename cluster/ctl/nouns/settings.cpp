@@ -103,7 +103,7 @@ result<json::value> parse_value(const setting& of, const std::string& typed) {
       }
       return json::value(text[0] - '0');
     case setting_type::yes_or_no:
-      if (const auto is_wanted = meant_value({.type = field_type::boolean}, json_value(text))) {
+      if (const auto is_wanted = meant_value({.name = {}, .type = field_type::boolean}, json_value(text))) {
         return json::value(*is_wanted->boolean());
       }
       return wrong_value(of, text);

@@ -101,7 +101,7 @@ struct user_arguments {
 result<void> create_user(context& with, const user_arguments& wanted) {
   const auto& email = wanted.email.value();
   with.doing = "create user " + email;
-  const auto meant = meant_text({.form = text_form::email}, email);
+  const auto meant = meant_text({.name = {}, .form = text_form::email}, email);
   if (auto sound = validate_email(meant); !sound) return sound;
   const auto password = ask_new_password(with, wanted.source(), "password for " + email);
   if (!password) return password.failure();

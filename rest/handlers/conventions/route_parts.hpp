@@ -27,8 +27,8 @@ template <class Shown, class Taken>
 
 /// For answer::with: renders what `of` shows of a gateway's value. `of` lives for ever, as all
 /// resources do.
-template <class Shown>
-[[nodiscard]] auto rendering(const resource<Shown>& of) {
+template <class Shown, class Taken>
+[[nodiscard]] auto rendering(const resource<Shown, Taken>& of) {
   return [&of](const Shown& from) { return render(of, from); };
 }
 /// The same, where a gateway's success has no value.

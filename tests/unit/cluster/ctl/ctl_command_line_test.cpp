@@ -163,7 +163,7 @@ BOOST_AUTO_TEST_CASE(json_is_the_body_as_it_came) {
 
 BOOST_AUTO_TEST_CASE(the_last_check_was_some_time_ago) {
   const auto shown = [&](std::chrono::milliseconds age) {
-    time.step_wall(*parse_rfc3339("2026-11-23T08:30:00Z") + age - time.now());
+    time.step_wall(*parse_time("2026-11-23T08:30:00Z") + age - time.now());
     answer(200, R"({"monitors":[)" + std::string(monitor_json) + R"(],"total":1})");
     BOOST_TEST(run("monitor list") == 0);
     const auto end = out.str().find(" ago");
@@ -178,7 +178,7 @@ BOOST_AUTO_TEST_CASE(the_last_check_was_some_time_ago) {
 }
 
 BOOST_AUTO_TEST_CASE(monitors_are_a_table_and_what_is_left_out_is_said) {
-  time.step_wall(*parse_rfc3339("2026-11-23T08:30:03.5Z") - time.now());
+  time.step_wall(*parse_time("2026-11-23T08:30:03.5Z") - time.now());
   answer(200, R"({"monitors":[)" + std::string(monitor_json) +
                   R"(,{"id":"0190a5b2-0000-7000-8000-000000000002","name":"Blog",)"
                   R"("url":"https://example.org/",)"
