@@ -25,11 +25,13 @@ statushive_library(
 statushive_library(
   proto/model
   HEADERS
-    accepted_statuses.hpp account.hpp api_key.hpp automatic_incident.hpp cluster_command.hpp command.hpp event.hpp heartbeat.hpp
+    checks/accepted_statuses.hpp checks/check_types.hpp
+    account.hpp api_key.hpp automatic_incident.hpp cluster_command.hpp command.hpp event.hpp heartbeat.hpp
     incident.hpp incident_severity.hpp incident_template.hpp member.hpp monitor.hpp node_config.hpp owned_resource.hpp owned_specs.hpp plan.hpp
     settings.hpp shard.hpp status_page.hpp transition.hpp user.hpp
   SOURCES
-    accepted_statuses.cpp account.cpp api_key.cpp automatic_incident.cpp cluster_command.cpp command.cpp command_codec.cpp event.cpp
+    checks/accepted_statuses.cpp checks/check_types.cpp
+    account.cpp api_key.cpp automatic_incident.cpp cluster_command.cpp command.cpp command_codec.cpp event.cpp
     heartbeat.cpp incident.cpp incident_template.cpp member.cpp monitor.cpp node_config.cpp plan.cpp settings.cpp
     shard.cpp status_page.cpp transition.cpp user.cpp
   PUBLIC proto_fields proto_vocabulary

@@ -9,12 +9,14 @@ statushive_library(
           event_loop.cpp
           failure_classification.cpp
           farewells.cpp
-          http_check.cpp
           redirect.cpp
           resolver.cpp
+          running_check.cpp
           tls_trust.cpp
           transfer.cpp
           transfer_set.cpp
+          types/http.cpp
+          types/tcp.cpp
   PUBLIC proto_model
   PRIVATE CURL::libcurl PkgConfig::cares OpenSSL::SSL Threads::Threads)
 target_compile_definitions(actors_checks PRIVATE STATUSHIVE_VERSION="${PROJECT_VERSION}")

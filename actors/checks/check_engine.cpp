@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/checks/check_loop.hpp"
+#include "proto/model/checks/check_types.hpp"
 
 namespace statushive::checks {
 namespace {
@@ -42,7 +43,7 @@ class threaded_engine final : public check_engine {
     request.timeout = std::clamp(request.timeout, timeout_shortest, timeout_longest);
     const auto now = std::chrono::steady_clock::now();
     const auto deadline = now + request.timeout;
-    auto target = parse_url(request.url);
+    auto target = target_of(request.type, request.url);
     std::string origin;
     if (target) origin = target->host + ':' + std::to_string(target->port);
     auto& loop = *loops_[std::hash<std::string>()(origin) % loops_.size()];

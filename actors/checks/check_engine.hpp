@@ -8,7 +8,6 @@
 #include <string>
 #include <vector>
 
-#include "proto/model/accepted_statuses.hpp"
 #include "proto/model/monitor.hpp"
 #include "proto/vocabulary/figures.hpp"
 #include "proto/vocabulary/network.hpp"
@@ -16,13 +15,10 @@
 
 namespace statushive::checks {
 
-/// One HTTP(S) check to run now.
-struct check_request {
-  uint64_t ticket = 0;  ///< Comes back with the outcome.
-  std::string url;
-  http_method method = http_method::get;
-  std::string accepted_statuses{default_accepted_statuses};
-  std::chrono::milliseconds timeout{10000};  ///< For everything, from submission to the last byte.
+/// One check to run now, as its monitor is set. The time-out is for everything, from submission to
+/// the last byte.
+struct check_request : monitor_spec {
+  uint64_t ticket = 0;         ///< Comes back with the outcome.
   bool looks_up_anew = false;  ///< What is still known of the host's name does not count.
 };
 
@@ -46,9 +42,7 @@ struct check_outcome {
 /// that each hop is guarded too. Each check is a new connection. A check always ends by its
 /// time-out, and says why it failed. Thread-safe.
 ///
-/// - Up is a response with an accepted status whose body was read as far as it is of use. A
-///   redirect is followed unless its status is accepted.
-/// - A redirect that is not followed (scheme, credentials, no URL) is `redirect_blocked`.
+/// - What counts as up stands with each type, in types/.
 /// - What is wrong with this server is no_data: an address that its rules forbid, on any hop
 ///   (`blocked_address`), no descriptors or memory, or a queue in which the check lost more than a
 ///   tenth of its time (`overloaded`), no certificate authorities (`internal`), no route to the

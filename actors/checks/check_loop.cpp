@@ -9,6 +9,8 @@
 #include <pthread.h>
 #include <signal.h>
 
+#include "actors/checks/types/types.hpp"
+
 namespace statushive::checks {
 namespace {
 
@@ -43,7 +45,7 @@ check_loop::check_loop(const options& settings, const current_policy& policy, tl
       deliver_(deliver),
       names_(events_, dns_settings(settings), resolver::limits{}),
       transfers_(events_, trust, settings.body_bytes_max),
-      around_{names_, transfers_, trust, *this, settings.redirects_max},
+      around_{events_, names_, transfers_, trust, *this, settings_},
       queue_(settings.per_host_max) {}
 
 check_loop::~check_loop() {
@@ -188,19 +190,21 @@ void check_loop::start_waiting() {
     if (free_slots_.empty()) {
       free_slots_.push_back(checks_.size());
       checks_.emplace_back();
+      due_.emplace_back();
     }
     const auto slot = free_slots_.back();
     free_slots_.pop_back();
-    deadlines_.emplace(one.front().deadline, slot);
-    checks_[slot] =
-        std::make_unique<http_check>(around_, std::move(one.front()), policy_.get(), slot);
+    checks_[slot] = make_check({around_, std::move(one.front()), policy_.get(), slot});
+    wake_at(*checks_[slot], checks_[slot]->deadline());
     checks_[slot]->start();
   }
 }
 
 void check_loop::end_expired(steady_time now) {
   while (!deadlines_.empty() && deadlines_.begin()->first <= now) {
-    checks_[deadlines_.begin()->second]->expire(now);
+    auto& due = *checks_[deadlines_.begin()->second];
+    wake_at(due, due.deadline());
+    due.on_time(now);
   }
   end_unstarted(
       queue_.take_expired(now),
@@ -225,8 +229,15 @@ void check_loop::end_unstarted(check_queue::node checks, const failure& why) {
   }
 }
 
-void check_loop::on_check_end(const http_check& ended, check_outcome outcome) {
-  deadlines_.erase({ended.deadline(), ended.slot()});
+void check_loop::wake_at(const running_check& sleeper, steady_time when) {
+  auto& due = due_[sleeper.slot()];
+  deadlines_.erase({due, sleeper.slot()});
+  due = std::min(when, sleeper.deadline());
+  deadlines_.emplace(due, sleeper.slot());
+}
+
+void check_loop::on_check_end(const running_check& ended, check_outcome outcome) {
+  deadlines_.erase({due_[ended.slot()], ended.slot()});
   queue_.release(ended.origin());
   ended_slots_.push_back(ended.slot());  // It is still running its own code.
   outcomes_.push_back(std::move(outcome));

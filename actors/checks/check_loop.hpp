@@ -7,7 +7,7 @@
 #include <thread>
 #include <vector>
 
-#include "actors/checks/http_check.hpp"
+#include "actors/checks/running_check.hpp"
 
 namespace statushive::checks {
 
@@ -33,7 +33,7 @@ class current_policy {
 
 /// One thread of the check engine with its queue, its running checks and their deadlines. Owned by
 /// the engine.
-class check_loop final : http_check::owner {
+class check_loop final : running_check::owner {
  public:
   using options = check_engine::options;
 
@@ -66,7 +66,8 @@ class check_loop final : http_check::owner {
   void end_expired(steady_time now);
   void end_all(const failure& why);
   void sweep_and_deliver();
-  void on_check_end(const http_check& ended, check_outcome outcome) override;
+  void on_check_end(const running_check& ended, check_outcome outcome) override;
+  void wake_at(const running_check& sleeper, steady_time when) override;
   void end_unstarted(check_queue::node checks, const failure& why);
 
   const options settings_;
@@ -77,9 +78,10 @@ class check_loop final : http_check::owner {
   event_loop events_;
   resolver names_;
   transfer_set transfers_;
-  const http_check::surroundings around_;
+  const running_check::surroundings around_;
   check_queue queue_;
-  std::vector<std::unique_ptr<http_check>> checks_;  ///< By slot; null where free.
+  std::vector<std::unique_ptr<running_check>> checks_;  ///< By slot; null where free.
+  std::vector<steady_time> due_;                        ///< By slot: its entry in deadlines_.
   std::vector<size_t> free_slots_;
   std::vector<size_t> ended_slots_;                     ///< Of checks that ended in this turn.
   std::set<std::pair<steady_time, size_t>> deadlines_;  ///< Of running checks, with their slots.

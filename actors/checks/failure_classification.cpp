@@ -23,11 +23,6 @@ bool says(std::string_view text, std::initializer_list<std::string_view> phrases
   return false;
 }
 
-std::string place(const failure_context& context) {
-  const bool is_v6 = context.host.find(':') != std::string::npos;
-  return (is_v6 ? '[' + context.host + ']' : context.host) + ':' + std::to_string(context.port);
-}
-
 std::string within(const failure_context& context) {
   return " within " + std::to_string(context.timeout.count()) + " ms";
 }
@@ -221,6 +216,18 @@ bool is_about_body(failure_reason reason) {
 }
 
 }  // namespace
+
+std::string place(const failure_context& context) {
+  const bool is_v6 = context.host.find(':') != std::string::npos;
+  return (is_v6 ? '[' + context.host + ']' : context.host) + ':' + std::to_string(context.port);
+}
+
+failure classify_connect(int os_errno, bool is_ipv6, const failure_context& context) {
+  transfer_facts facts;
+  facts.os_errno = os_errno;
+  facts.is_ipv6 = is_ipv6;
+  return connect_failure(facts, context);
+}
 
 std::optional<failure> classify_transfer(const transfer_facts& facts,
                                          const failure_context& context) {

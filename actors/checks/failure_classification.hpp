@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "proto/model/accepted_statuses.hpp"
+#include "proto/model/checks/accepted_statuses.hpp"
 #include "proto/model/heartbeat.hpp"
 
 namespace statushive::checks {
@@ -68,6 +68,12 @@ enum class lookup_error : uint8_t {
   overloaded,  ///< Out of descriptors, memory or room for lookups.
   failed,
 };
+
+/// `example.com:443`
+[[nodiscard]] std::string place(const failure_context& context);
+
+/// Why there is no connection, by the errno of socket(2) or connect(2).
+[[nodiscard]] failure classify_connect(int os_errno, bool is_ipv6, const failure_context& context);
 
 /// Why the transfer does not show the target up, or nothing when the response was read and has an
 /// accepted status.

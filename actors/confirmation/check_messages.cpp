@@ -22,41 +22,44 @@ bool parse(std::string_view bytes, Message& message) {
   return message.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()));
 }
 
-}  // namespace
-
-std::string encode(const checks::check_request& request) {
-  pb::CheckQuestion message;
-  message.set_type(static_cast<uint32_t>(monitor_type::http));
-  message.set_url(request.url);
-  message.set_method(static_cast<uint32_t>(request.method));
-  message.set_expected_status(first_accepted(request.accepted_statuses));
-  message.set_accepted_statuses(request.accepted_statuses);
-  message.set_timeout_ms(whole_ms(request.timeout));
-  return message.SerializeAsString();
-}
-
-result<checks::check_request> decode_check_request(std::string_view bytes) {
-  pb::CheckQuestion message;
-  if (!parse(bytes, message) || message.expected_status() > UINT16_MAX ||
+/// What a node below feature level 4 asks for.
+result<monitor_spec> spec_of_older(const pb::CheckQuestion& message) {
+  if (message.expected_status() > UINT16_MAX ||
       message.type() != static_cast<uint32_t>(monitor_type::http) ||
       message.method() < static_cast<uint32_t>(http_method::get) ||
       message.method() > static_cast<uint32_t>(http_method::post)) {
     return corrupt("question for a check");
   }
   monitor_spec spec;
-  spec.name = "a check for another node";
   spec.url = message.url();
   spec.method = static_cast<http_method>(message.method());
   spec.expected_status = static_cast<uint16_t>(message.expected_status());
-  spec.accepted_statuses = message.accepted_statuses();
   spec.timeout = std::chrono::milliseconds(message.timeout_ms());
-  if (auto valid = validate(spec); !valid) return valid.failure();
-  checks::check_request request;
-  request.url = std::move(spec.url);
-  request.method = spec.method;
-  request.accepted_statuses = accepted_statuses_of(spec);
-  request.timeout = spec.timeout;
-  return request;
+  return spec;
+}
+
+}  // namespace
+
+std::string encode(const checks::check_request& request) {
+  pb::CheckQuestion message;
+  message.set_type(static_cast<uint32_t>(request.type));
+  message.set_url(request.url);
+  message.set_method(static_cast<uint32_t>(request.method));
+  message.set_expected_status(request.expected_status);
+  message.set_spec(statushive::encode<monitor_spec>(request));
+  message.set_timeout_ms(whole_ms(request.timeout));
+  return message.SerializeAsString();
+}
+
+result<checks::check_request> decode_check_request(std::string_view bytes) {
+  pb::CheckQuestion message;
+  if (!parse(bytes, message)) return corrupt("question for a check");
+  auto spec =
+      message.spec().empty() ? spec_of_older(message) : decode<monitor_spec>(message.spec());
+  if (!spec) return spec.failure();
+  spec->name = "a check for another node";
+  if (auto valid = validate(*spec); !valid) return valid.failure();
+  return checks::check_request{*std::move(spec)};
 }
 
 std::string encode(const checks::check_outcome& outcome) {

@@ -4,6 +4,7 @@
 
 #include "actors/monitor/monitor_actor_state.hpp"
 #include "actors/roles/fail_fast.hpp"
+#include "proto/model/checks/check_types.hpp"
 #include "storage/encoding/journal_codec.hpp"
 
 namespace statushive::actors {
@@ -11,11 +12,6 @@ namespace {
 
 /// For a proposer with too many transitions waiting.
 constexpr std::chrono::seconds overload_pause{30};
-
-[[nodiscard]] bool has_other_target(const monitor_spec& a, const monitor_spec& b) {
-  return a.type != b.type || a.url != b.url || a.method != b.method || a.timeout != b.timeout ||
-         accepted_statuses_of(a) != accepted_statuses_of(b);
-}
 
 }  // namespace
 
@@ -40,6 +36,7 @@ void monitor_actor_state::init(const monitor& subject, std::optional<timestamp> 
 void monitor_actor_state::set_spec(monitor_spec changed) {
   spec = std::move(changed);
   spec.name = {};
+  spec.tags = {};
 }
 
 void monitor_actor_state::record(heartbeat beat, timestamp at, std::vector<heartbeat> witnesses) {
@@ -125,7 +122,7 @@ void monitor_actor_state::withdraw() {
 void monitor_actor_state::on_revised(monitor& value) {
   const bool is_resumed = !spec.active && value.spec.active;
   const bool is_paused = spec.active && !value.spec.active;
-  const bool is_retargeted = has_other_target(spec, value.spec);
+  const bool is_retargeted = !is_same_check(spec, value.spec);
   const bool is_rescheduled = spec.interval != value.spec.interval;
   set_spec(std::move(value.spec));
   bool should_withdraw = transitions->on_standing(value.standing);

@@ -95,7 +95,6 @@ struct monitor_actor_state {
   [[nodiscard]] std::optional<timestamp> slot_of_untold_news() const;
   void make_up(moment at);
   void skip(timestamp slot);
-  [[nodiscard]] checks::check_request request() const;
   void give_up_lost_check(moment at);
   /// Records what a check of the slot found, or repeats the check.
   void conclude(const slot_check& ended, heartbeat beat, moment at);

@@ -135,16 +135,7 @@ void monitor_actor_state::begin_check(slot_check next) {
   check = next;
   check.token = last_check_token;
   self->send(environment->checker,
-             start_check{caf::actor_cast<check_client_actor>(self), check.token, request()});
-}
-
-checks::check_request monitor_actor_state::request() const {
-  checks::check_request wanted;
-  wanted.url = spec.url;
-  wanted.method = spec.method;
-  wanted.accepted_statuses = accepted_statuses_of(spec);
-  wanted.timeout = spec.timeout;
-  return wanted;
+             start_check{caf::actor_cast<check_client_actor>(self), check.token, {spec}});
 }
 
 void monitor_actor_state::give_up_lost_check(moment at) {
@@ -252,8 +243,11 @@ void monitor_actor_state::drop_check() {
 void monitor_actor_state::confirm(heartbeat beat) {
   failure = std::make_unique<heartbeat>(std::move(beat));
   self->send(environment->confirmer,
-             confirm_failure{caf::actor_cast<confirmation_client_actor>(self), ++confirmation_token,
-                             id, {request(), failure->reason, check.address}, spec.confirmations});
+             confirm_failure{caf::actor_cast<confirmation_client_actor>(self),
+                             ++confirmation_token,
+                             id,
+                             {{spec}, failure->reason, check.address},
+                             spec.confirmations});
 }
 
 bool monitor_actor_state::is_next_slot_far() const {

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "proto/model/checks/check_types.hpp"
+
 namespace statushive::actors {
 namespace {
 
@@ -20,7 +22,7 @@ bool is_public(const ip_address& address) {
 }
 
 std::string host_of(const checks::check_request& request) {
-  const auto target = parse_url(request.url);
+  const auto target = target_of(request.type, request.url);
   return target ? target->host : std::string();
 }
 

@@ -27,11 +27,12 @@ struct translation {
 /// before it.
 enum class field_type : uint8_t { text, integer, boolean, choice, id, time, object, list };
 
-/// What a text is, which decides how it is read as people type and paste it. Spaces around it never
-/// count.
+/// What a text is, which decides how it is read as people type and paste it. Spaces around it do
+/// not count, unless it is `exact`.
 enum class text_form : uint8_t {
   label,       ///< One line: it names something.
   lines,       ///< Tabs and line breaks, too.
+  exact,       ///< For a program to read: each character counts.
   lower_case,  ///< A slug or a colour: capital letters mean the small ones.
   email,
   url,     ///< Whatever a browser takes.

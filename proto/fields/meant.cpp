@@ -75,6 +75,7 @@ std::string meant_text(const field& about, std::string_view typed) {
   switch (about.form) {
     case text_form::label:
     case text_form::lines: return std::string(text);
+    case text_form::exact: return std::string(typed);
     case text_form::lower_case: return ascii_lower(text);
     case text_form::email: return std::string(bare_email(text));
     case text_form::url: {

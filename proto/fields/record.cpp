@@ -385,8 +385,8 @@ result<void> check_text(const row& row, std::string_view text) {
   if (text.empty() && (row.about.low == 0 || row.about.is_nullable)) return {};
   const auto most = static_cast<size_t>(row.about.high);
   const std::string name(row.about.name);
-  return row.about.form == text_form::lines ? validate_text(name, text, most)
-                                            : validate_label(name, text, most);
+  const bool has_lines = row.about.form == text_form::lines || row.about.form == text_form::exact;
+  return has_lines ? validate_text(name, text, most) : validate_label(name, text, most);
 }
 
 /// Of a list of texts that have a range.

@@ -45,6 +45,7 @@ std::string_view public_words(failure_reason reason) {
     case body_too_large:
     case too_many_redirects:
     case redirect_blocked:
+    case keyword_missing: return "its answer is not the expected one";
     case http_status: return "it answers with an error";
     case none:
     case network_unreachable:

@@ -24,8 +24,9 @@ namespace statushive {
 inline constexpr size_t command_bytes_max = 256 * 1024;
 /// What this build can read and write. Commands carry the level that they need; none is proposed
 /// before the cluster has reached it, which it does when all members support it. 2: clusters of
-/// several nodes. 3: tags of monitors.
-inline constexpr uint32_t feature_level = 3;
+/// several nodes. 3: tags of monitors. 4: tcp monitors, accepted statuses, status pages in frames,
+/// day roll-ups with times.
+inline constexpr uint32_t feature_level = 4;
 
 /// Who asks for a change: either a user, perhaps through one of their API keys, or a node.
 struct principal {

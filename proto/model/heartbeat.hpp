@@ -64,6 +64,7 @@ enum class failure_reason : uint8_t {
   too_many_redirects = 59,
   redirect_blocked = 60,
   http_status = 61,
+  keyword_missing = 62,
   cancelled = 80,   ///< The node stopped or the monitor changed while the check ran.
   overloaded = 81,  ///< The check engine had no room: no_data, not the target's fault.
   internal = 82,    ///< Our own failure: no_data.
@@ -118,6 +119,7 @@ inline constexpr auto names_of_enum<failure_reason> = names_table<failure_reason
     {failure_reason::too_many_redirects, "too_many_redirects"},
     {failure_reason::redirect_blocked, "redirect_blocked"},
     {failure_reason::http_status, "http_status"},
+    {failure_reason::keyword_missing, "keyword_missing"},
     {failure_reason::cancelled, "cancelled"},
     {failure_reason::overloaded, "overloaded"},
     {failure_reason::internal, "internal"},

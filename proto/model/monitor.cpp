@@ -2,7 +2,8 @@
 
 #include <algorithm>
 
-#include "proto/model/accepted_statuses.hpp"
+#include "proto/model/checks/accepted_statuses.hpp"
+#include "proto/model/checks/check_types.hpp"
 
 namespace statushive {
 namespace {
@@ -24,8 +25,10 @@ constexpr row spec_rows[] = {
      {.name = "type",
       .use = optional,
       .fallback = "\"http\"",
-      .meaning = {"What kind of check the monitor makes.",
-                  "Le genre de vérification que fait le moniteur."}}},
+      .meaning = {"What kind of check the monitor makes, for good; a `tcp://` address implies it.",
+                  "Le genre de vérification que fait le moniteur, pour toujours ; une adresse "
+                  "`tcp://` l'implique."}},
+     {.since_level = 4}},
     {3,
      at<&spec::url>,
      {.name = "url",
@@ -33,10 +36,10 @@ constexpr row spec_rows[] = {
       .use = required,
       .low = 1,
       .high = url_characters_max,
-      .meaning = {"The http or https address that is checked; it must be public, unless the "
-                  "operator allows its range.",
-                  "L'adresse http ou https à vérifier ; elle doit être publique, sauf si "
-                  "l'exploitant autorise sa plage."},
+      .meaning = {"The http or https address that is checked, or `tcp://HOST:PORT`; it must be "
+                  "public, unless the operator allows its range.",
+                  "L'adresse http ou https à vérifier, ou `tcp://HOST:PORT` ; elle doit être "
+                  "publique, sauf si l'exploitant autorise sa plage."},
       .example = "\"https://example.com\""}},
     {4,
      at<&spec::method>,
@@ -76,7 +79,31 @@ constexpr row spec_rows[] = {
                   "`200-299`.",
                   "L'ancienne forme de `accepted_statuses`, pour un seul statut ; 200 vaut "
                   "`200-299`."}}},
-    {15, at<&spec::accepted_statuses>, {}, {.since_level = 3}},
+    {15, at<&spec::accepted_statuses>, {}, {.since_level = 4}},
+    {16,
+     at<&spec::send>,
+     {.name = "send",
+      .form = text_form::exact,
+      .use = optional,
+      .is_nullable = true,
+      .high = exchange_characters_max,
+      .fallback = "null",
+      .meaning = {"What a tcp check sends once it is connected.",
+                  "Ce qu'une vérification tcp envoie une fois connectée."},
+      .example = "null"},
+     {.since_level = 4}},
+    {17,
+     at<&spec::expect>,
+     {.name = "expect",
+      .form = text_form::exact,
+      .use = optional,
+      .is_nullable = true,
+      .high = exchange_characters_max,
+      .fallback = "null",
+      .meaning = {"What a tcp check must find in the first MiB that it receives.",
+                  "Ce qu'une vérification tcp doit trouver dans le premier Mio reçu."},
+      .example = "null"},
+     {.since_level = 4}},
     {9,
      at<&spec::retries>,
      {.name = "retries",
@@ -198,7 +225,7 @@ std::string accepted_statuses_of(const monitor_spec& spec) {
 
 result<void> validate(const monitor_spec& spec) {
   if (auto in_range = check_ranges(spec); !in_range) return in_range;
-  if (auto target = parse_url(spec.url); !target) return target.failure();
+  if (auto fitting = validate_for_type(spec); !fitting) return fitting;
   if (!spec.accepted_statuses.empty()) {
     if (auto valid = validate_accepted_statuses(spec.accepted_statuses); !valid) return valid;
   }
@@ -213,7 +240,7 @@ result<void> validate(const monitor_spec& spec) {
 }
 
 result<void> validate_target(const monitor_spec& spec, const address_policy& policy) {
-  const auto target = parse_url(spec.url);
+  const auto target = target_of(spec.type, spec.url);
   if (!target) return target.failure();
   if (!target->literal) return {};
   if (const auto why = policy.refusal(*target->literal)) {

@@ -19,10 +19,10 @@
 namespace statushive {
 
 /// What a monitor checks. Stored; never renumber.
-enum class monitor_type : uint8_t { http = 1 };
+enum class monitor_type : uint8_t { http = 1, tcp = 2 };
 template <>
-inline constexpr auto names_of_enum<monitor_type> = names_table<monitor_type>({{monitor_type::http,
-                                                                                "http"}});
+inline constexpr auto names_of_enum<monitor_type> =
+    names_table<monitor_type>({{monitor_type::http, "http"}, {monitor_type::tcp, "tcp"}});
 /// The request that an http check sends. Stored; never renumber.
 enum class http_method : uint8_t { get = 1, head = 2, post = 3 };
 template <>
@@ -55,6 +55,7 @@ inline constexpr std::chrono::milliseconds timeout_min{1000};
 inline constexpr std::chrono::milliseconds timeout_max{60000};
 inline constexpr uint8_t retries_max = 10;
 inline constexpr uint8_t confirmations_max = 4;
+inline constexpr size_t exchange_characters_max = 1024;
 inline constexpr size_t tags_max = 20;
 inline constexpr size_t tag_characters_max = 50;
 
@@ -82,6 +83,8 @@ struct monitor_spec {
   /// fewer. <= confirmations_max
   uint8_t confirmations = 1;
   std::vector<std::string> tags;  ///< To find it by; each once.
+  std::string send;               ///< By a tcp check, once it is connected.
+  std::string expect;             ///< In what a tcp check receives; empty: it waits for nothing.
 
   static const record& rows();
   friend bool operator==(const monitor_spec&, const monitor_spec&) = default;

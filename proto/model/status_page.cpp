@@ -29,7 +29,7 @@ constexpr row spec_rows[] = {
     {16,
      at<&status_page_spec::is_frameable>,
      {},
-     {.how = storing::unless_default, .since_level = 3}},
+     {.how = storing::unless_default, .since_level = 4}},
 };
 
 constexpr size_t group_id_bytes_max = 64;

@@ -3,6 +3,7 @@
 #include <array>
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -75,8 +76,19 @@ inline constexpr size_t url_characters_max = 2048;
 /// form, and percent-encoded where RFC 3986 asks for it. What makes no URL stays as wrong as it is.
 [[nodiscard]] std::string browser_url(std::string_view text);
 
+/// A scheme that URLs may have, and what follows from it.
+struct scheme_rule {
+  std::string_view name;
+  uint16_t port = 0;  ///< Where the URL names none; 0: it must.
+  bool is_tls = false;
+  bool has_paths = false;
+};
+inline constexpr scheme_rule web_schemes[] = {{"http", 80, false, true},
+                                              {"https", 443, true, true}};
+
 /// Parses an absolute URL (RFC 3986). Errors: invalid_argument that says what is wrong: scheme,
 /// host, credentials, port, length, bytes.
-[[nodiscard]] result<url_target> parse_url(std::string_view url);
+[[nodiscard]] result<url_target> parse_url(std::string_view url,
+                                           std::span<const scheme_rule> schemes = web_schemes);
 
 }  // namespace statushive

@@ -164,7 +164,6 @@ result<void> read_v6(std::string_view text, url_target& target) {
 
 /// What follows the host: nothing, or a colon and a port or nothing.
 result<void> read_port(std::string_view text, url_target& target) {
-  target.port = target.is_tls ? 443 : 80;
   if (text.empty() || text == ":") return {};
   const auto digits = text.substr(1);
   uint16_t port = 0;
@@ -196,6 +195,25 @@ bool is_valid_rest(std::string_view rest) {
   return boost::urls::parse_uri("http://host" + std::string(rest)).has_value();
 }
 
+/// `http:// or https://`
+std::string scheme_names(std::span<const scheme_rule> schemes, std::string_view behind,
+                         std::string_view between) {
+  std::string names;
+  for (const auto& one : schemes)
+    names.append(names.empty() ? "" : between).append(one.name).append(behind);
+  return names;
+}
+
+std::string example_url(const scheme_rule& scheme) {
+  return std::string(scheme.name) + "://example.com" + (scheme.port == 0 ? ":22" : "") +
+         (scheme.has_paths ? "/" : "");
+}
+
+error not_absolute(std::span<const scheme_rule> schemes) {
+  return bad_url("must start with " + scheme_names(schemes, "://", " or ") + ", such as " +
+                 example_url(schemes.back()));
+}
+
 }  // namespace
 
 std::string browser_url(std::string_view typed) {
@@ -221,13 +239,11 @@ std::string browser_url(std::string_view typed) {
   return url;
 }
 
-result<url_target> parse_url(std::string_view url) {
+result<url_target> parse_url(std::string_view url, std::span<const scheme_rule> schemes) {
   if (url.size() > url_characters_max) {
     return bad_url("is " + std::to_string(url.size()) + " characters long, at most " +
                    std::to_string(url_characters_max) + " are allowed");
   }
-  const auto not_absolute =
-      bad_url("must start with http:// or https://, such as https://example.com/");
   const auto colon = url.find(':');
   const auto scheme = url.substr(0, colon);
   const bool has_scheme = colon != std::string_view::npos && colon > 0 && is_letter(scheme[0]) &&
@@ -236,18 +252,26 @@ result<url_target> parse_url(std::string_view url) {
                           });
   // What comes before the port of localhost:3000 is no scheme.
   const bool is_port = has_scheme && colon + 1 < url.size() && is_digit(url[colon + 1]);
-  if (!has_scheme || is_port) return not_absolute;
-  url_target target;
-  target.is_tls = ascii_lower(scheme) == "https";
-  if (!target.is_tls && ascii_lower(scheme) != "http") {
-    return bad_url("has the scheme '" + std::string(scheme) + "', only http and https are allowed");
+  if (!has_scheme || is_port) return not_absolute(schemes);
+  const auto rule = std::ranges::find(schemes, ascii_lower(scheme), &scheme_rule::name);
+  if (rule == schemes.end()) {
+    return bad_url("has the scheme '" + std::string(scheme) + "', only " +
+                   scheme_names(schemes, "", " and ") + (schemes.size() == 1 ? " is" : " are") +
+                   " allowed");
   }
+  url_target target;
+  target.is_tls = rule->is_tls;
+  target.port = rule->port;
   auto rest = url.substr(colon + 1);
-  if (!rest.starts_with("//")) return not_absolute;
+  if (!rest.starts_with("//")) return not_absolute(schemes);
   rest.remove_prefix(2);
   const auto authority = rest.substr(0, rest.find_first_of("/?#"));
   rest.remove_prefix(authority.size());
   if (auto read = read_authority(authority, target); !read) return read.failure();
+  if (target.port == 0) return bad_url("must name a port, such as " + example_url(*rule));
+  if (!rule->has_paths && !rest.empty() && rest != "/") {
+    return bad_url("must end with host and port, such as " + example_url(*rule));
+  }
   if (!is_valid_rest(rest)) {
     return bad_url("has characters behind the host that a URL cannot have unescaped");
   }

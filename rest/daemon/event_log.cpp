@@ -3,6 +3,7 @@
 #include <spdlog/spdlog.h>
 
 #include "actors/gateway/gateways.hpp"
+#include "proto/model/checks/check_types.hpp"
 #include "proto/vocabulary/overloaded.hpp"
 
 namespace statushive::rest {
@@ -10,7 +11,7 @@ namespace {
 
 /// The rest of a URL may hold secrets.
 std::string host_of(const monitor_spec& spec) {
-  auto target = parse_url(spec.url);
+  auto target = target_of(spec.type, spec.url);
   return target ? target->host : "?";
 }
 

@@ -34,10 +34,7 @@ void show(monitor_gateway& monitors, const api_request& request, const answer& t
 }
 
 void update(monitor_gateway& monitors, const api_request& request, const answer& to) {
-  auto patch = monitor_resource().take(request.body);
-  // There is one type, so this changes nothing; and older members cannot read it in a command.
-  patch.forget(&monitor_spec::type);
-  monitors.update(request.who, request.id<monitor_id>(), std::move(patch),
+  monitors.update(request.who, request.id<monitor_id>(), monitor_resource().take(request.body),
                   to.with<monitor_overview>(200, rendering(one_monitor_resource()), revision_of));
 }
 

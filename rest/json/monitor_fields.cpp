@@ -5,7 +5,8 @@
 #include <optional>
 
 #include "proto/fields/answer_field.hpp"
-#include "proto/model/accepted_statuses.hpp"
+#include "proto/model/checks/accepted_statuses.hpp"
+#include "proto/model/checks/check_types.hpp"
 #include "rest/json/paging.hpp"
 
 namespace statushive::rest {
@@ -223,7 +224,9 @@ constexpr resource<monitor_list> lists(list_table);
 }  // namespace
 
 monitor_draft draft_of(const monitor_patch& body) {
-  return {changed({}, body), body.find(&monitor_spec::interval) != nullptr};
+  auto spec = changed({}, body);
+  if (!body.find(&monitor_spec::type)) spec.type = type_of_url(spec.url);
+  return {std::move(spec), body.find(&monitor_spec::interval) != nullptr};
 }
 
 const resource<monitor_overview, monitor_patch>& monitor_resource() {

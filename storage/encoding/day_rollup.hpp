@@ -45,7 +45,7 @@ struct day_rollup {
                                        const std::vector<owned_heartbeat>& heartbeats);
 
 /// Versions of the stored form. `times` has the times for which checks speak, and builds below
-/// feature_level 3 cannot read it. Never renumber.
+/// feature_level 4 cannot read it. Never renumber.
 enum class day_row : uint8_t { counts = 1, times = 2 };
 
 /// First byte: version, `newest` or an older one that has all there is; about 100 bytes for a

@@ -16,7 +16,7 @@ result<std::shared_ptr<const retention_table>> read_retention(const table_reader
   const auto level = cluster_feature_level(state);
   if (!level) return level.failure();
   const auto table =
-      std::make_shared<retention_table>(*next, *level < 3 ? day_row::counts : day_row::times);
+      std::make_shared<retention_table>(*next, *level < 4 ? day_row::counts : day_row::times);
   std::set<account_id> known;
   std::optional<error> failure;
   const auto add_owner = [&](const account_id& id) {

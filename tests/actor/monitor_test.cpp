@@ -49,7 +49,7 @@ BOOST_AUTO_TEST_CASE(a_check_asks_for_what_the_spec_says) {
   BOOST_TEST_REQUIRE(engine.started.size() == 1U);
   BOOST_TEST(engine.started[0].url == subject.spec.url);
   BOOST_TEST((engine.started[0].timeout == subject.spec.timeout));
-  BOOST_TEST(engine.started[0].accepted_statuses == "200-299");
+  BOOST_TEST(accepted_statuses_of(engine.started[0]) == "200-299");
 }
 
 BOOST_AUTO_TEST_CASE(an_outage_is_proposed_once_and_only_when_its_heartbeat_is_written) {

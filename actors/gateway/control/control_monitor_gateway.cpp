@@ -9,6 +9,7 @@
 #include "actors/gateway/refusals.hpp"
 #include "cluster/control/control_plane.hpp"
 #include "cluster/reading/heartbeat_readers.hpp"
+#include "proto/model/checks/check_types.hpp"
 #include "proto/vocabulary/network.hpp"
 #include "storage/heartbeat/heartbeat_history.hpp"
 #include "storage/store/cluster/settings_store.hpp"
@@ -41,7 +42,7 @@ result<void> check_target(const table_reader& state, const monitor_spec& spec) {
   const auto& open = settings->allow_targets;
   const address_policy policy(open);
   auto checked = validate_target(spec, policy);
-  const auto target = parse_url(spec.url);
+  const auto target = target_of(spec.type, spec.url);
   if (checked || !target || !target->literal) return checked;
   // Nobody should open these by copying a line.
   if (policy.refusal(*target->literal) == cloud_metadata) return checked;
@@ -128,6 +129,12 @@ class control_monitor_gateway::state {
     auto subject = owned_monitor(now, who, id);
     if (!subject) return subject.failure();
     const auto merged = changed(subject->spec, patch);
+    if (merged.type != subject->spec.type) {
+      return invalid_field("type", "is " + std::string(name_of(subject->spec.type)) +
+                                       " for good, and cannot become " +
+                                       std::string(name_of(merged.type)))
+          .hinting("create another monitor");
+    }
     if (auto sound = validate(merged); !sound) return sound;
     if (merged.url != subject->spec.url) {
       if (auto allowed = check_target(now, merged); !allowed) return allowed;
@@ -195,6 +202,7 @@ void control_monitor_gateway::update(const caller& who, const monitor_id& id, mo
                                      reply<monitor_overview> answer) {
   if (state_->services.is_stopping) return answer(refused_stopping());
   if (auto sound = state_->check_patch(who, id, patch); !sound) return answer(sound.failure());
+  patch.forget(&monitor_spec::type);  // It is as it was, and no command has it.
   state_->services.proposer.propose(who, update_monitor{id, std::move(patch)},
                                     state_->overview_to(std::move(answer)));
 }

@@ -6,6 +6,7 @@
 #include <boost/json.hpp>
 
 #include "cluster/ctl/json_answer.hpp"
+#include "proto/model/checks/check_types.hpp"
 #include "proto/vocabulary/network.hpp"
 
 namespace statushive::ctl {
@@ -38,7 +39,8 @@ std::vector<std::string> cut_off_monitors(context& with, const std::vector<std::
     if (!page) return names;
     const auto rows = objects_of(*page, "monitors");
     for (const auto* row : rows) {
-      const auto target = parse_url(text_of(*row, "url"));
+      const auto url = text_of(*row, "url");
+      const auto target = target_of(type_of_url(url), url);
       if (!target) continue;
       auto& addresses = known[target->host];
       if (target->literal) {

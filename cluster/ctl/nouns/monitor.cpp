@@ -8,10 +8,12 @@
 
 #include "cluster/ctl/arguments.hpp"
 #include "cluster/ctl/json_answer.hpp"
+#include "cluster/ctl/nouns/field_options.hpp"
 #include "cluster/ctl/nouns/monitor_history.hpp"
 #include "cluster/ctl/percent_encoding.hpp"
-#include "cluster/ctl/question.hpp"
+#include "cluster/ctl/resource_verbs.hpp"
 #include "cluster/ctl/table.hpp"
+#include "proto/model/checks/check_types.hpp"
 
 namespace statushive::ctl {
 namespace {
@@ -21,8 +23,17 @@ namespace json = boost::json;
 /// In place of the severity of a monitor's incidents.
 constexpr std::string_view no_incidents = "none";
 
-std::string path_of(const std::string& id) {
-  return "/api/monitors/" + percent_encoded(id);
+constexpr resource_kind monitor_kind{"monitor", "/api/monitors", "monitor", "name"};
+
+/// Fields with options or lines in words of their own; those of all others follow from their rows.
+constexpr std::string_view set_in_words[] = {"interval_seconds",       "timeout_ms",
+                                             "retry_interval_seconds", "opens_incidents",
+                                             "incident_severity",      "active"};
+constexpr std::string_view shown_in_words[] = {"name", "expected_status", "retries", "confirm",
+                                               "tags"};
+
+std::vector<const field*> plain_fields() {
+  return named_fields(monitor_spec::rows(), set_in_words);
 }
 
 std::string render_list(const json::object& answer, timestamp now) {
@@ -55,16 +66,21 @@ std::string render_details(const json::object& answer) {
   const auto uptime = text_of(stats, "uptime_30d");
   const auto since = text_of(monitor, "state_since");
   const auto paused_by = text_of(monitor, "paused_reason");
-  return property_lines({
+  const auto type = enum_named<monitor_type>(text_of(monitor, "type")).value_or(monitor_type::http);
+  std::vector<std::pair<std::string, std::string>> lines = {
       {"id", text_of(monitor, "id")},
       {"name", text_of(monitor, "name")},
       {"state", text_of(monitor, "state") + (since.empty() ? "" : " since " + since)},
-      {"type", text_of(monitor, "type")},
-      {"url", text_of(monitor, "url")},
-      {"method", text_of(monitor, "method")},
-      {"interval", duration_of_seconds(monitor, "interval_seconds")},
-      {"timeout", duration_of_ms(monitor, "timeout_ms")},
-      {"expected status", text_of(monitor, "accepted_statuses")},
+  };
+  for (const auto* about : plain_fields()) {
+    if (has_field(type, about->name) && std::ranges::count(shown_in_words, about->name) == 0)
+      lines.emplace_back(label_of(*about), shown_value(monitor, *about));
+  }
+  lines.emplace_back("interval", duration_of_seconds(monitor, "interval_seconds"));
+  lines.emplace_back("timeout", duration_of_ms(monitor, "timeout_ms"));
+  if (has_field(type, "accepted_statuses"))
+    lines.emplace_back("expected status", text_of(monitor, "accepted_statuses"));
+  const decltype(lines) rest = {
       {"retries", retries_of(monitor)},
       {"confirmations", number_of(monitor, "confirm")},
       {"incidents", yes_or_no(monitor, "opens_incidents") == "no"
@@ -78,7 +94,9 @@ std::string render_details(const json::object& answer) {
       {"average response", number_of(stats, "avg_response_ms", "ms")},
       {"created", text_of(monitor, "created_at")},
       {"updated", text_of(monitor, "updated_at")},
-  });
+  };
+  lines.insert(lines.end(), rest.begin(), rest.end());
+  return property_lines(lines);
 }
 
 /// What is now true of a monitor.
@@ -86,8 +104,7 @@ std::string render_standing(const json::object& answer) {
   const auto& monitor = object_of(answer, "monitor");
   const auto interval = duration_of_seconds(monitor, "interval_seconds");
   const auto how = yes_or_no(monitor, "active") == "no" ? "paused" : "checked every " + interval;
-  return "monitor " + printable(text_of(monitor, "id")) + " \"" +
-         printable(text_of(monitor, "name")) + "\" is " + how + "\n";
+  return monitor_kind.named(answer) + " is " + how + "\n";
 }
 
 struct list_arguments {
@@ -110,28 +127,14 @@ result<void> list_monitors(context& with, const list_arguments& wanted) {
   });
 }
 
-result<void> show_monitor(context& with, const std::string& id) {
-  with.doing = "show monitor " + id;
-  const auto answer = with.api.call("GET", path_of(id));
-  if (!answer) return answer.failure();
-  return print_answer(with, *answer, render_details);
-}
-
 /// What was not said is left to the server's defaults, or as it is.
 struct monitor_arguments {
-  std::optional<std::string> name;
-  std::optional<std::string> url;
-  std::optional<std::string> type;
-  std::optional<std::string> method;
+  std::shared_ptr<json::object> plain;
   std::string interval;
   std::string timeout;
-  std::optional<unsigned> expected_status;
   std::optional<std::string> accepted_statuses;
-  std::optional<unsigned> retries;
   std::string retry_interval;
-  std::optional<unsigned> confirm;
   std::optional<std::string> incidents;
-  std::optional<std::string> tags;
   bool is_paused = false;
 };
 
@@ -149,63 +152,36 @@ result<void> add_seconds(json::object& body, std::string_view field, const std::
   return {};
 }
 
-/// `shop,berlin`; nothing gives none.
-json::array listed(std::string_view text) {
-  json::array parts;
-  while (!text.empty()) {
-    const auto end = std::min(text.find(','), text.size());
-    if (end > 0) parts.emplace_back(text.substr(0, end));
-    text.remove_prefix(std::min(end + 1, text.size()));
-  }
-  return parts;
-}
-
 /// The fields to send. Errors: invalid_argument.
 result<json::object> fields_of(const monitor_arguments& given) {
-  json::object body;
-  if (given.name) body["name"] = *given.name;
-  if (given.url) body["url"] = *given.url;
-  if (given.type) body["type"] = *given.type;
-  if (given.method) body["method"] = *given.method;
+  auto body = *given.plain;
   auto added = add_seconds(body, "interval_seconds", "--interval", given.interval);
   if (!added) return added.failure();
   if (const auto timeout = given_duration(given.timeout)) body["timeout_ms"] = timeout->count();
-  if (given.expected_status) body["expected_status"] = *given.expected_status;
   if (given.accepted_statuses) body["accepted_statuses"] = *given.accepted_statuses;
-  if (given.retries) body["retries"] = *given.retries;
   added = add_seconds(body, "retry_interval_seconds", "--retry-interval", given.retry_interval);
   if (!added) return added.failure();
-  if (given.confirm) body["confirm"] = *given.confirm;
   if (given.incidents) {
     const bool opens_incidents = *given.incidents != no_incidents;
     body["opens_incidents"] = opens_incidents;
     if (opens_incidents) body["incident_severity"] = *given.incidents;
   }
-  if (given.tags) body["tags"] = listed(*given.tags);
   if (given.is_paused) body["active"] = false;
   return body;
 }
 
 result<void> create_monitor(context& with, const monitor_arguments& wanted) {
-  with.doing = "create monitor \"" + wanted.name.value() + "\"";
+  with.doing = "create monitor \"" + text_of(*wanted.plain, "name") + "\"";
   const auto body = fields_of(wanted);
   if (!body) return body.failure();
-  const auto answer = with.api.create("/api/monitors", json::serialize(*body));
-  if (!answer) return answer.failure();
-  return print_answer(with, *answer, render_standing);
+  return create_one(with, monitor_kind, *body, render_standing);
 }
 
 result<void> update_monitor(context& with, const std::string& id, const monitor_arguments& wanted) {
   with.doing = "update monitor " + id;
   const auto body = fields_of(wanted);
   if (!body) return body.failure();
-  if (body->empty()) {
-    return error(errc::invalid_argument, "usage", "nothing is given to change")
-        .hinting("statushivectl monitor update --help");
-  }
-  const auto answer = with.api.call("PUT", path_of(id), json::serialize(*body));
-  if (!answer) return answer.failure();
-  return print_answer(with, *answer, render_standing);
+  return update_one(with, monitor_kind, id, *body, render_standing);
 }
 
 enum class activity : uint8_t { paused, checked };
@@ -213,7 +189,7 @@ enum class activity : uint8_t { paused, checked };
 result<void> set_activity(context& with, const std::string& id, activity wanted) {
   with.doing = (wanted == activity::checked ? "resume monitor " : "pause monitor ") + id;
   const json::object body{{"active", wanted == activity::checked}};
-  const auto answer = with.api.call("PUT", path_of(id), json::serialize(body));
+  const auto answer = with.api.call("PUT", monitor_kind.path_of(id), json::serialize(body));
   if (!answer) return answer.failure();
   return print_answer(with, *answer, render_standing);
 }
@@ -230,24 +206,6 @@ result<void> set_activities(context& with, const std::vector<std::string>& ids, 
   return {};
 }
 
-result<void> delete_monitor(context& with, const std::string& id, certainty how) {
-  with.doing = "delete monitor " + id;
-  auto confirmed = confirm(with, how, [&]() -> result<std::string> {
-    const auto answer = with.api.call("GET", path_of(id));
-    if (!answer) return answer.failure();
-    const auto body = parse_answer(*answer);
-    if (!body) return body.failure();
-    return "delete monitor " + id + " \"" + text_of(object_of(*body, "monitor"), "name") +
-           "\" and all its heartbeats?";
-  });
-  if (!confirmed) return confirmed;
-  const auto answer = with.api.call("DELETE", path_of(id));
-  if (!answer) return answer.failure();
-  return print_answer(with, *answer, [&](const json::object&) {
-    return "monitor " + printable(id) + " is deleted\n";
-  });
-}
-
 void add_list(CLI::App& to, const choose_verb& choose) {
   auto* list = add_verb(to, "list", "List monitors by name");
   const auto wanted = std::make_shared<list_arguments>();
@@ -260,15 +218,9 @@ void add_list(CLI::App& to, const choose_verb& choose) {
   });
 }
 
-void add_show(CLI::App& to, const choose_verb& choose) {
-  auto* show = add_verb(to, "show", "Show a monitor with its statistics");
-  const auto id = add_id(*show, "Which monitor");
-  show->callback([choose, id] { choose([id](context& with) { return show_monitor(with, *id); }); });
-}
-
 /// What creation and change have in common.
-void add_check_options(CLI::App& to, monitor_arguments& into) {
-  to.add_option("--method", into.method, "Request method: GET, HEAD or POST")->type_name("METHOD");
+void add_check_options(CLI::App& to, monitor_arguments& into, body_purpose purpose) {
+  into.plain = add_fields(to, plain_fields(), purpose);
   expect_duration(
       *to.add_option("--interval", into.interval, "From check to check: 60, 60s, 4m10s"));
   expect_duration(
@@ -276,31 +228,23 @@ void add_check_options(CLI::App& to, monitor_arguments& into) {
   to.add_option("--accepted-statuses", into.accepted_statuses,
                 "HTTP statuses that count as up: 200-299,301")
       ->type_name("STATUSES");
-  to.add_option("--expected-status", into.expected_status, "The same for one status")
-      ->type_name("NUMBER");
-  to.add_option("--retries", into.retries, "Repetitions of a failed check before it is down")
-      ->type_name("NUMBER");
   expect_duration(*to.add_option("--retry-interval", into.retry_interval,
                                  "From a failed check to its repetition: 20s"));
-  to.add_option("--confirm", into.confirm, "Other nodes that must see a failure too: 0 to 4")
-      ->type_name("NUMBER");
   to.add_option("--incidents", into.incidents,
                 "How severe outages are: minor, major, critical; none opens no incidents")
       ->type_name("SEVERITY");
-  to.add_option("--tags", into.tags, "Words to find it by: shop,berlin; \"\" for none")
-      ->type_name("TAG,...");
 }
 
 void add_create(CLI::App& to, const choose_verb& choose) {
-  auto* create = add_verb(to, "create", "Create a monitor; the server has the defaults",
-                          examples_text({"statushivectl monitor create Shop https://example.com/",
-                                         "statushivectl monitor create Shop https://example.com/ "
-                                         "--interval 5m --timeout 2500ms"}));
+  auto* create =
+      add_verb(to, "create", "Create a monitor; the server has the defaults",
+               examples_text({"statushivectl monitor create Shop https://example.com/",
+                              "statushivectl monitor create Shop https://example.com/ "
+                              "--interval 5m --timeout 2500ms",
+                              "statushivectl monitor create Cache tcp://example.com:6379 --send "
+                              "'PING\\r\\n' --expect PONG"}));
   const auto wanted = std::make_shared<monitor_arguments>();
-  create->add_option("NAME", wanted->name, "What people call it")->required();
-  create->add_option("URL", wanted->url, "The public http or https address to check")->required();
-  create->add_option("--type", wanted->type, "What kind of check: http")->type_name("TYPE");
-  add_check_options(*create, *wanted);
+  add_check_options(*create, *wanted, body_purpose::creation);
   create->add_flag("--paused", wanted->is_paused, "Do not check it yet");
   create->callback([choose, wanted] {
     choose([wanted](context& with) { return create_monitor(with, *wanted); });
@@ -313,10 +257,7 @@ void add_update(CLI::App& to, const choose_verb& choose) {
                examples_text({"statushivectl monitor update ID --name Shop --interval 5m"}));
   const auto id = add_id(*update, "Which monitor");
   const auto wanted = std::make_shared<monitor_arguments>();
-  update->add_option("--name", wanted->name, "What people call it")->type_name("NAME");
-  update->add_option("--url", wanted->url, "The public http or https address to check")
-      ->type_name("URL");
-  add_check_options(*update, *wanted);
+  add_check_options(*update, *wanted, body_purpose::change);
   update->callback([choose, id, wanted] {
     choose([id, wanted](context& with) { return update_monitor(with, *id, *wanted); });
   });
@@ -334,19 +275,6 @@ void add_activity(CLI::App& to, const choose_verb& choose, const std::string& na
   });
 }
 
-void add_delete(CLI::App& to, const choose_verb& choose) {
-  auto* remove = add_verb(to, "delete", "Delete a monitor and all its data",
-                          "Asks before it deletes; where there is no terminal, --yes is needed.");
-  const auto id = add_id(*remove, "Which monitor");
-  const auto is_sure = std::make_shared<bool>(false);
-  remove->add_flag("--yes", *is_sure, "Do not ask");
-  remove->callback([choose, id, is_sure] {
-    choose([id, is_sure](context& with) {
-      return delete_monitor(with, *id, *is_sure ? certainty::is_sure : certainty::asks);
-    });
-  });
-}
-
 }  // namespace
 
 void add_monitor(CLI::App& to, const choose_verb& choose) {
@@ -355,12 +283,13 @@ void add_monitor(CLI::App& to, const choose_verb& choose) {
       {"statushivectl monitor create Shop https://example.com/ --interval 60s",
        "statushivectl monitor list --active", "statushivectl monitor update ID --timeout 5s"});
   add_list(*monitor, choose);
-  add_show(*monitor, choose);
+  add_show(*monitor, choose, monitor_kind, "Show a monitor with its statistics", render_details);
   add_create(*monitor, choose);
   add_update(*monitor, choose);
   add_activity(*monitor, choose, "pause", "Stop checking monitors", activity::paused);
   add_activity(*monitor, choose, "resume", "Check paused monitors again", activity::checked);
-  add_delete(*monitor, choose);
+  add_delete(*monitor, choose, monitor_kind, "Delete a monitor and all its data",
+             " and all its heartbeats");
   add_monitor_history(*monitor, choose);
 }
 

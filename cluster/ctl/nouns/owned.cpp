@@ -1,6 +1,4 @@
 #include <algorithm>
-#include <cctype>
-#include <charconv>
 #include <memory>
 
 #include <boost/json.hpp>
@@ -9,6 +7,7 @@
 #include <CLI/Formatter.hpp>
 
 #include "cluster/ctl/arguments.hpp"
+#include "cluster/ctl/nouns/field_options.hpp"
 #include "cluster/ctl/resource_verbs.hpp"
 #include "cluster/ctl/table.hpp"
 #include "proto/model/owned_specs.hpp"
@@ -34,37 +33,6 @@ struct owned_noun {
   }
 };
 
-std::string with_case(std::string_view name, char space, int (*change)(int)) {
-  std::string text;
-  for (const char c : name)
-    text += c == '_' ? space : static_cast<char>(change(c));
-  return text;
-}
-
-std::string header_of(const field& about) {
-  return with_case(about.name, ' ', std::toupper);
-}
-
-/// What the documents say of it, as help does: without the full stop.
-std::string meaning_of(const translation& text) {
-  auto sentence = text.english;
-  if (sentence.ends_with('.')) sentence.remove_suffix(1);
-  return std::string(sentence);
-}
-
-// Showing.
-
-std::string shown_value(const json::object& from, const field& about) {
-  const auto* value = from.if_contains(about.name);
-  if (value == nullptr || value->is_null()) return {};
-  if (value->is_string()) return text_of(from, about.name);
-  if (!value->is_array()) return json::serialize(*value);
-  std::vector<std::string> parts;
-  for (const auto& one : value->get_array())
-    parts.push_back(one.is_string() ? std::string(one.get_string()) : json::serialize(one));
-  return joined(parts);
-}
-
 /// Columns for what is short: texts of several lines are left to `show`.
 std::string render_list(const owned_noun& noun, const json::object& answer) {
   std::vector<const field*> columns;
@@ -87,65 +55,11 @@ std::string render_list(const owned_noun& noun, const json::object& answer) {
 std::string render_details(const owned_noun& noun, const json::object& answer) {
   const auto& shown = object_of(answer, noun.words.one);
   std::vector<std::pair<std::string, std::string>> lines = {{"id", text_of(shown, "id")}};
-  for (const auto& row : noun.fields.rows()) {
-    if (row.about.name.empty()) continue;
-    lines.emplace_back(with_case(row.about.name, ' ', std::tolower), shown_value(shown, row.about));
-  }
+  for (const auto* about : named_fields(noun.fields))
+    lines.emplace_back(label_of(*about), shown_value(shown, *about));
   lines.emplace_back("created", text_of(shown, "created_at"));
   lines.emplace_back("updated", text_of(shown, "updated_at"));
   return property_lines(lines);
-}
-
-// Setting.
-
-/// What the command line gave, by field; the server judges the values.
-using given_values = std::vector<std::pair<const field*, std::vector<std::string>>>;
-
-json::value value_of(const field& about, const std::vector<std::string>& texts) {
-  if (about.type == field_type::list) {
-    return texts.front().empty() ? json::value(json::array()) : json::value_from(texts);
-  }
-  const auto& text = texts.front();
-  if (about.type == field_type::boolean) return text == "true";
-  int64_t number = 0;
-  const auto* end = text.data() + text.size();
-  const auto read = std::from_chars(text.data(), end, number);
-  if (about.type == field_type::integer && read.ec == std::errc() && read.ptr == end) return number;
-  return json::value_from(text);
-}
-
-json::object body_of(const given_values& given) {
-  json::object body;
-  for (const auto& [about, texts] : given) {
-    if (!texts.empty()) body[about->name] = value_of(*about, texts);
-  }
-  return body;
-}
-
-/// An argument or flag for each field that may be set: at a creation, what is required is an
-/// argument.
-std::shared_ptr<given_values> add_fields(CLI::App& to, const record& fields, body_purpose purpose) {
-  auto given = std::make_shared<given_values>();
-  given->reserve(fields.rows().size());  // The options point into it.
-  for (const auto& row : fields.rows()) {
-    const auto& about = row.about;
-    if (about.name.empty() || !is_settable(about, purpose)) continue;
-    const bool is_argument =
-        purpose == body_purpose::creation && about.use == field_use::required;
-    auto& values = given->emplace_back(&about, std::vector<std::string>()).second;
-    auto* option = to.add_option(
-        is_argument ? header_of(about) : "--" + with_case(about.name, '-', std::tolower), values,
-        meaning_of(about.meaning));
-    option->required(is_argument)->type_name("TEXT");
-    if (about.type == field_type::integer) option->type_name("NUMBER");
-    if (about.type == field_type::boolean) expect_one_of(*option, {"true", "false"});
-    if (about.type == field_type::choice) {
-      expect_one_of(*option, {about.choices.begin(), about.choices.end()});
-    }
-    option->expected(1);
-    if (about.type == field_type::list) option->delimiter(',')->expected(1, -1)->allow_extra_args(false);
-  }
-  return given;
 }
 
 void add_list(CLI::App& to, const choose_verb& choose, const owned_noun& noun) {
@@ -174,17 +88,16 @@ void add_noun_of(CLI::App& to, const choose_verb& choose, const owned_noun& noun
   add_show(*added, choose, kind, meaning_of(noun.words.shows), details);
 
   auto* create = add_verb(*added, "create", meaning_of(noun.words.creates));
-  const auto created = add_fields(*create, noun.fields, body_purpose::creation);
-  create->callback([=] {
-    choose([=](context& with) { return create_one(with, kind, body_of(*created), details); });
-  });
+  const auto created = add_fields(*create, named_fields(noun.fields), body_purpose::creation);
+  create->callback(
+      [=] { choose([=](context& with) { return create_one(with, kind, *created, details); }); });
 
   auto* update = add_verb(*added, "update", meaning_of(noun.words.updates),
                           "What is not given stays as it is.");
   const auto id = add_id(*update, "Which " + std::string(noun.words.noun));
-  const auto changed = add_fields(*update, noun.fields, body_purpose::change);
+  const auto changed = add_fields(*update, named_fields(noun.fields), body_purpose::change);
   update->callback([=] {
-    choose([=](context& with) { return update_one(with, kind, *id, body_of(*changed), details); });
+    choose([=](context& with) { return update_one(with, kind, *id, *changed, details); });
   });
   add_delete(*added, choose, kind, meaning_of(noun.words.deletes));
 }

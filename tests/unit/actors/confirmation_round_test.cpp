@@ -141,6 +141,22 @@ BOOST_AUTO_TEST_CASE(questions_and_answers_arrive_as_they_were_sent) {
   BOOST_TEST(answered->message == found.message);
 }
 
+BOOST_AUTO_TEST_CASE(a_question_has_the_fields_of_its_type) {
+  checks::check_request request;
+  request.type = monitor_type::tcp;
+  request.url = "tcp://example.com:22";
+  request.expect = "SSH-";
+  BOOST_TEST(decode_check_request(encode(request)).value().expect == "SSH-");
+}
+
+BOOST_AUTO_TEST_CASE(the_question_of_an_older_node_is_understood) {
+  const auto asked =
+      decode_check_request("\x08\x01\x12\x09http://a/\x18\x02\x20\xcc\x01\x28\xe8\x07");
+  BOOST_TEST_REQUIRE(asked.has_value());
+  BOOST_TEST((asked->method == http_method::head));
+  BOOST_TEST(accepted_statuses_of(*asked) == "204");
+}
+
 BOOST_AUTO_TEST_CASE(what_is_no_answer_is_refused) {
   for (const std::string_view bytes : {"\x08\x09", "\x10\x63", "\x08\x01\x10\xff\x01", "\xff"})
     BOOST_TEST(!decode_check_outcome(bytes).has_value());

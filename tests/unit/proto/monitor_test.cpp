@@ -4,7 +4,8 @@
 
 #include <boost/test/unit_test.hpp>
 
-#include "proto/model/accepted_statuses.hpp"
+#include "proto/model/checks/accepted_statuses.hpp"
+#include "proto/model/checks/check_types.hpp"
 
 BOOST_AUTO_TEST_SUITE(monitor_test)
 
@@ -332,6 +333,39 @@ BOOST_AUTO_TEST_CASE(names_are_found_and_all_different) {
     BOOST_TEST((enum_named<http_method>(name_of(method)) == method));
   }
   BOOST_TEST(!enum_named<http_method>("get").has_value());
+}
+
+BOOST_AUTO_TEST_CASE(each_type_has_its_own_addresses_and_fields) {
+  monitor_spec port;
+  port.name = "Cache";
+  port.type = type_of_url("TCP://example.com:6379");
+  const auto problem_of = [&](const std::string& url) {
+    port.url = url;
+    const auto valid = validate(port);
+    return valid ? "" : valid.failure().message();
+  };
+  port.send = "PING\r\n";
+  BOOST_TEST(problem_of("tcp://example.com:6379") == "");
+  BOOST_TEST(level_of(port) == 4U);
+  BOOST_TEST(problem_of("tcp://example.com") ==
+             "url must name a port, such as tcp://example.com:22");
+  BOOST_TEST(problem_of("tcp://example.com:1/x").starts_with("url must end with host and port"));
+  BOOST_TEST(problem_of("example.com:6379").starts_with("url must start with tcp://"));
+  BOOST_TEST(problem_of("http://example.com/") == "url has the scheme 'http', only tcp is allowed");
+  port.method = http_method::post;
+  BOOST_TEST(problem_of("tcp://example.com:6379") == "method is not for monitors of type tcp");
+  port.type = monitor_type::http;
+  BOOST_TEST(problem_of("http://example.com/") == "send is not for monitors of type http");
+}
+
+BOOST_AUTO_TEST_CASE(a_check_is_another_one_when_a_field_of_its_type_changes) {
+  monitor_spec before;
+  before.type = monitor_type::tcp;
+  auto after = before;
+  after.retries = 3;
+  BOOST_TEST(is_same_check(before, after));
+  after.expect = "PONG";
+  BOOST_TEST(!is_same_check(before, after));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

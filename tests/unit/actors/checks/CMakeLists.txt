@@ -1,6 +1,6 @@
 statushive_tests(
   unit/actors/checks
   SUITES check_engine check_engine_load check_engine_tls check_queue failure_classification redirect resolver
-         transfer_set
+         tcp_check transfer_set
   SOURCES engine_fixture.cpp
   LINK tests_support_servers actors_checks CURL::libcurl PkgConfig::cares)

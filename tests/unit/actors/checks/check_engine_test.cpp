@@ -13,7 +13,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "actors/checks/http_check.hpp"
+#include "actors/checks/running_check.hpp"
 #include "engine_fixture.hpp"
 #include "tests/support/eventually.hpp"
 #include "tests/support/servers/dns_server.hpp"

@@ -1,4 +1,4 @@
-#include "proto/model/accepted_statuses.hpp"
+#include "proto/model/checks/accepted_statuses.hpp"
 
 #include <algorithm>
 #include <charconv>

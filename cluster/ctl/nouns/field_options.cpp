@@ -1,0 +1,119 @@
+#include "cluster/ctl/nouns/field_options.hpp"
+
+#include <algorithm>
+#include <cctype>
+#include <charconv>
+
+#include <boost/json.hpp>
+#include <CLI/App.hpp>
+
+#include "cluster/ctl/json_answer.hpp"
+
+namespace statushive::ctl {
+namespace {
+
+namespace json = boost::json;
+
+std::string with_case(std::string_view name, char space, int (*change)(int)) {
+  std::string text;
+  for (const char c : name)
+    text += c == '_' ? space : static_cast<char>(change(c));
+  return text;
+}
+
+/// `shop,berlin`; nothing gives none.
+json::array listed(std::string_view text) {
+  json::array parts;
+  while (!text.empty()) {
+    const auto end = std::min(text.find(','), text.size());
+    if (end > 0) parts.emplace_back(text.substr(0, end));
+    text.remove_prefix(std::min(end + 1, text.size()));
+  }
+  return parts;
+}
+
+/// Line ends are hard to type into an argument. Other backslashes stay.
+std::string unescaped(std::string_view text) {
+  constexpr std::string_view letters = "rnt\\";
+  constexpr std::string_view meant = "\r\n\t\\";
+  std::string plain;
+  while (!text.empty()) {
+    const auto which = text.size() > 1 && text[0] == '\\' ? letters.find(text[1]) : letters.npos;
+    plain += which == letters.npos ? text[0] : meant[which];
+    text.remove_prefix(which == letters.npos ? 1 : 2);
+  }
+  return plain;
+}
+
+json::value typed_value(const field& about, const std::string& text) {
+  if (about.type == field_type::list) return listed(text);
+  if (about.type == field_type::boolean) return text == "true";
+  if (about.is_nullable && text.empty()) return nullptr;
+  int64_t number = 0;
+  const auto* end = text.data() + text.size();
+  const auto read = std::from_chars(text.data(), end, number);
+  if (about.type == field_type::integer && read.ec == std::errc() && read.ptr == end) return number;
+  return json::string(about.form == text_form::exact ? unescaped(text) : text);
+}
+
+}  // namespace
+
+std::vector<const field*> named_fields(const record& of, std::span<const std::string_view> but) {
+  std::vector<const field*> fields;
+  for (const auto& one : of.rows()) {
+    const auto name = one.about.name;
+    if (!name.empty() && std::ranges::count(but, name) == 0) fields.push_back(&one.about);
+  }
+  return fields;
+}
+
+std::shared_ptr<json::object> add_fields(CLI::App& to, const std::vector<const field*>& fields,
+                                         body_purpose purpose) {
+  auto body = std::make_shared<json::object>();
+  for (const auto* about : fields) {
+    if (!is_settable(*about, purpose)) continue;
+    const bool is_argument = purpose == body_purpose::creation && about->use == field_use::required;
+    auto* option = to.add_option_function<std::string>(
+        is_argument ? with_case(about->name, '_', std::toupper)
+                    : "--" + with_case(about->name, '-', std::tolower),
+        [body, about](const std::string& text) {
+          (*body)[about->name] = typed_value(*about, text);
+        },
+        meaning_of(about->meaning) +
+            (about->form == text_form::exact ? R"(; knows \r \n \t \\)" : ""));
+    option->required(is_argument)->type_name(about->type == field_type::list ? "TEXT,..." : "TEXT");
+    if (about->type == field_type::integer) option->type_name("NUMBER")->check(CLI::Number);
+    if (about->type == field_type::boolean) expect_one_of(*option, {"true", "false"});
+    if (about->type == field_type::choice) {
+      expect_one_of(*option, {about->choices.begin(), about->choices.end()});
+    }
+  }
+  return body;
+}
+
+std::string label_of(const field& about) {
+  return with_case(about.name, ' ', std::tolower);
+}
+
+std::string header_of(const field& about) {
+  return with_case(about.name, ' ', std::toupper);
+}
+
+std::string meaning_of(const translation& text) {
+  auto sentence = text.english.substr(0, text.english.find(';'));
+  if (sentence.ends_with('.')) sentence.remove_suffix(1);
+  return std::string(sentence);
+}
+
+std::string shown_value(const json::object& from, const field& about) {
+  const auto* value = from.if_contains(about.name);
+  if (value == nullptr || value->is_null()) return {};
+  if (value->is_string() && about.form != text_form::exact) return text_of(from, about.name);
+  if (!value->is_array()) return json::serialize(*value);
+  std::vector<std::string> parts;
+  for (const auto& one : value->get_array())
+    parts.push_back(one.is_string() ? std::string(one.get_string()) : json::serialize(one));
+  return joined(parts);
+}
+
+}  // namespace statushive::ctl
