@@ -103,7 +103,7 @@ void checker_state::finish(checks::check_outcome& outcome) {
 }
 
 void checker_state::judge(const checks::check_request& request, checks::check_outcome& found) {
-  eyes.note(request, found);
+  eyes.note(request, found, self->clock().now());
   if (found.result == check_result::up) return;
   const auto with = sight::sense_of(found.reason, found.address);
   if (!with) return;
@@ -120,7 +120,8 @@ void checker_state::judge(const checks::check_request& request, checks::check_ou
 
 void checker_state::look(look_around& wanted) {
   const auto with = sight::sense_of(wanted.failed.reason, wanted.failed.address);
-  if (!with) {
+  if (!with || wanted.of_others == testimony::independent) {
+    eyes.forget(wanted.failed.request);
     if (wanted.client) self->send(wanted.client, looked_around{wanted.token, false});
     return;
   }
@@ -128,7 +129,7 @@ void checker_state::look(look_around& wanted) {
   going_on.asked.push_back(std::move(wanted));
   if (eyes.is_looking(*with)) return;
   const auto& because = going_on.asked.back();
-  run_look(*with, eyes.look(*with, because.failed, because.of_others));
+  run_look(*with, eyes.look(*with, because.failed, because.of_others, self->clock().now()));
 }
 
 void checker_state::run_look(sense with, std::vector<checks::check_request> landmarks) {
@@ -160,7 +161,8 @@ void checker_state::answer(const look_around& asked, sense with) {
 void checker_state::look_while_blind() {
   will_look_again = false;
   for (const auto& [with, called] : names_of_enum<sense>.entries) {
-    if (eyes.is_blind(with) && !eyes.is_looking(with)) run_look(with, eyes.look_again(with));
+    if (eyes.is_blind(with) && !eyes.is_looking(with))
+      run_look(with, eyes.look_again(with, self->clock().now()));
   }
 }
 

@@ -32,6 +32,7 @@ class confirmation_round {
 
   [[nodiscard]] outcome standing() const;
   /// Of those who said something.
+  [[nodiscard]] const std::vector<witness_report>& reports() const { return reports_; }
   [[nodiscard]] std::vector<witness_report> take_reports() { return std::move(reports_); }
 
  private:

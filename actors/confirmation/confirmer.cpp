@@ -1,5 +1,6 @@
 #include "actors/confirmation/confirmer.hpp"
 
+#include <algorithm>
 #include <chrono>
 #include <optional>
 #include <unordered_map>
@@ -73,6 +74,7 @@ struct confirmer_state {
   void advance(uint64_t id);
   void ask(uint64_t id, open_round& round, node_id witness);
   void look(uint64_t id, testimony of_others);
+  [[nodiscard]] testimony worth_of_agreement(const open_round& round) const;
   void judge(uint64_t id, failure_verdict verdict);
   void finish(uint64_t id, failure_verdict verdict);
   void answer(const confirmation_client_actor& client, failure_judged judged);
@@ -146,12 +148,25 @@ void confirmer_state::look(uint64_t id, testimony of_others) {
                                               rounds.at(id).failed, of_others});
 }
 
+testimony confirmer_state::worth_of_agreement(const open_round& round) const {
+  const auto members = environment.others->members();
+  const auto zone_of = [&](node_id node) {
+    const auto found = std::ranges::find(members, node, &cluster::placement_node::id);
+    return found == members.end() ? std::string_view() : found->zone;
+  };
+  for (const auto& [witness, seen] : round.votes.reports()) {
+    const auto worth = testimony_of(zone_of(environment.self), zone_of(witness), seen.reason);
+    if (seen.result == check_result::down && worth == testimony::independent) return worth;
+  }
+  return testimony::shared;
+}
+
 /// What others say of a failure also tells whether this node sees.
 void confirmer_state::judge(uint64_t id, failure_verdict verdict) {
   if (verdict == failure_verdict::own_trouble) return finish(id, verdict);
   rounds.at(id).verdict = verdict;
   switch (verdict) {
-    case failure_verdict::confirmed: return look(id, testimony::shared);
+    case failure_verdict::confirmed: return look(id, worth_of_agreement(rounds.at(id)));
     case failure_verdict::contradicted:
       look(id, testimony::contradicted);
       return finish(id, verdict);

@@ -26,7 +26,18 @@ std::string host_of(const checks::check_request& request) {
   return target ? target->host : std::string();
 }
 
+/// A monitor that has not asked again by then is paused, changed, deleted or on another node.
+steady_time next_check_by(const checks::check_request& request, steady_time now) {
+  return now + request.interval + 3 * request.timeout + patience_max;
+}
+
 }  // namespace
+
+testimony testimony_of(std::string_view ours, std::string_view theirs, failure_reason reason) {
+  const bool is_shared =
+      ours.empty() || theirs.empty() ? sight::is_ours_by_default(reason) : ours == theirs;
+  return is_shared ? testimony::shared : testimony::independent;
+}
 
 std::optional<sense> sight::sense_of(failure_reason reason,
                                      const std::optional<ip_address>& address) {
@@ -46,20 +57,26 @@ std::deque<sight::landmark>::iterator sight::find(const checks::check_request& r
                               [&](const landmark& one) { return one.request.url == request.url; });
 }
 
-void sight::note(const checks::check_request& request, const checks::check_outcome& found) {
-  if (found.result == check_result::up && found.address)
-    remember(request, found.address, found.is_looked_up);
+void sight::note(const checks::check_request& request, const checks::check_outcome& found,
+                 steady_time now) {
+  if (found.result == check_result::up && found.address) {
+    remember(request, found.address, found.is_looked_up, now);
+  } else if (const auto known = find(request); known != landmarks_.end()) {
+    known->watched_until = next_check_by(request, now);
+  }
 }
 
 void sight::remember(const checks::check_request& request, const std::optional<ip_address>& address,
-                     bool is_looked_up) {
+                     bool is_looked_up, steady_time now) {
   if (const auto known = find(request); known != landmarks_.end()) {
     known->address = address;
+    known->watched_until = next_check_by(request, now);
     std::rotate(landmarks_.begin(), known, known + 1);
     return;
   }
   if (landmarks_.size() >= landmarks_max) landmarks_.pop_back();
-  auto& fresh = landmarks_.emplace_front(request, host_of(request), address, is_looked_up);
+  auto& fresh = landmarks_.emplace_front(
+      landmark{request, host_of(request), address, is_looked_up, next_check_by(request, now)});
   fresh.request.timeout = std::min<std::chrono::milliseconds>(request.timeout, patience_max);
   fresh.request.looks_up_anew = true;
 }
@@ -69,12 +86,12 @@ void sight::forget(const checks::check_request& failed) {
 }
 
 std::vector<checks::check_request> sight::look(sense with, const failed_check& because,
-                                               testimony of_others) {
+                                               testimony of_others, steady_time now) {
   if (is_blind(with)) return {};
-  auto chosen = choose(with, &because);
+  auto chosen = choose(with, &because, now);
   // Others reach it, so it is as good a landmark as any.
   const bool is_reached = of_others == testimony::contradicted;
-  if (is_reached) remember(because.request, because.address, true);
+  if (is_reached) remember(because.request, because.address, true, now);
   const bool is_ours = is_reached || (of_others == testimony::none &&
                                       is_ours_by_default(because.reason) &&
                                       find(because.request) != landmarks_.end());
@@ -85,15 +102,18 @@ std::vector<checks::check_request> sight::look(sense with, const failed_check& b
   return chosen;
 }
 
-std::vector<checks::check_request> sight::look_again(sense with) {
-  auto chosen = choose(with, nullptr);
+std::vector<checks::check_request> sight::look_again(sense with, steady_time now) {
+  auto chosen = choose(with, nullptr, now);
+  if (chosen.empty()) chosen = choose(with, nullptr, now - unwatched_max);
+  if (chosen.empty()) eye_of(with) = {};
   eye_of(with).open = chosen.size();
   return chosen;
 }
 
 /// Those of one machine count once. The chosen ones go to the end, so that the next look takes
 /// others.
-std::vector<checks::check_request> sight::choose(sense with, const failed_check* because) {
+std::vector<checks::check_request> sight::choose(sense with, const failed_check* because,
+                                                 steady_time watched_at) {
   const auto own_host = because != nullptr ? host_of(because->request) : std::string();
   std::vector<landmark> chosen;
   for (auto one = landmarks_.begin();
@@ -103,9 +123,10 @@ std::vector<checks::check_request> sight::choose(sense with, const failed_check*
     };
     const bool is_fit = with == sense::names ? one->is_looked_up
                                              : sense_of(none, one->address) == with;
-    if (!is_fit || (because != nullptr && is_same(own_host, because->address)) ||
-        std::ranges::any_of(chosen,
-                            [&](const auto& other) { return is_same(other.host, other.address); })) {
+    if (!is_fit || one->watched_until < watched_at ||
+        (because != nullptr && is_same(own_host, because->address)) ||
+        std::ranges::any_of(
+            chosen, [&](const auto& other) { return is_same(other.host, other.address); })) {
       ++one;
       continue;
     }

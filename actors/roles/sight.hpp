@@ -30,9 +30,16 @@ struct failed_check {
 /// What other nodes say to a failure.
 enum class testimony : uint8_t {
   none,
-  shared,       ///< They see it, too.
+  shared,       ///< They see it, too, but may have this node's trouble as well.
+  independent,  ///< They see it, too, from elsewhere.
   contradicted  ///< They reach the target.
 };
+
+/// What it is worth that a node in the zone `theirs` sees the failure of one in `ours`. Nodes of
+/// one zone share their uplink; of those without a zone it is only assumed that they share their
+/// DNS servers.
+[[nodiscard]] testimony testimony_of(std::string_view ours, std::string_view theirs,
+                                     failure_reason reason);
 
 /// Whether this node can see: the one judge of that. A failure that other targets share at the same
 /// moment is the node's own trouble, until somebody else confirms it. So when a check has failed, a
@@ -40,12 +47,16 @@ enum class testimony : uint8_t {
 /// fail, too, the node is blind, and looks again until it has seen most of them twice in a row.
 ///
 /// Landmarks on the failed target's own machine say nothing: several sites on one server that is
-/// gone are an outage. No CAF, no clock: pure.
+/// gone are an outage. Nor do those that no monitor here watches any more: they may have been
+/// switched off. Only a blind node without others, as one that gave its shards away, looks at them.
+/// No CAF, no clock: pure.
 class sight {
  public:
   static constexpr size_t landmarks_max = 32;
   static constexpr size_t landmarks_of_look = 3;
   static constexpr uint8_t looks_to_recover = 2;
+  /// Then a landmark is forgotten, and with the last one the blindness.
+  static constexpr std::chrono::hours unwatched_max{1};
 
   /// Nothing where the failure has nothing to do with seeing.
   [[nodiscard]] static std::optional<sense> sense_of(failure_reason reason,
@@ -54,16 +65,17 @@ class sight {
   [[nodiscard]] static bool is_ours_by_default(failure_reason reason);
 
   /// A check ended: a target that it reached is a landmark from now on.
-  void note(const checks::check_request& request, const checks::check_outcome& found);
+  void note(const checks::check_request& request, const checks::check_outcome& found,
+            steady_time now);
 
   /// Begins to look, because a check has failed. What to check now, each once; nothing if is_blind()
   /// is the answer already. REQUIRES: is_looking(with) is false
   [[nodiscard]] std::vector<checks::check_request> look(sense with, const failed_check& because,
-                                                        testimony of_others);
+                                                        testimony of_others, steady_time now);
   /// The failure was the target's: it is no landmark.
   void forget(const checks::check_request& failed);
   /// Looks again while the node is blind. As above.
-  [[nodiscard]] std::vector<checks::check_request> look_again(sense with);
+  [[nodiscard]] std::vector<checks::check_request> look_again(sense with, steady_time now);
   /// What one of these checks found. True when it was the last that mattered: is_blind() is the
   /// answer.
   [[nodiscard]] bool learn(sense with, const checks::check_outcome& found);
@@ -83,6 +95,7 @@ class sight {
     std::string host;
     std::optional<ip_address> address;
     bool is_looked_up = false;
+    steady_time watched_until;
   };
   struct eye {
     size_t open = 0;  ///< Checks of the look that goes on.
@@ -95,9 +108,10 @@ class sight {
   };
 
   void remember(const checks::check_request& request, const std::optional<ip_address>& address,
-                bool is_looked_up);
+                bool is_looked_up, steady_time now);
   [[nodiscard]] std::deque<landmark>::iterator find(const checks::check_request& request);
-  [[nodiscard]] std::vector<checks::check_request> choose(sense with, const failed_check* because);
+  [[nodiscard]] std::vector<checks::check_request> choose(sense with, const failed_check* because,
+                                                          steady_time watched_at);
   [[nodiscard]] eye& eye_of(sense with) { return eyes_.at(static_cast<size_t>(with)); }
   [[nodiscard]] const eye& eye_of(sense with) const { return eyes_.at(static_cast<size_t>(with)); }
 

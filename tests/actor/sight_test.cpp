@@ -63,9 +63,10 @@ struct several_sites : virtual_node {
   std::map<std::string, failure_reason> fails;
 };
 
-std::shared_ptr<fake_neighbours> another(const fake_engine::answer& sees) {
+std::shared_ptr<fake_neighbours> another(const fake_engine::answer& sees,
+                                         const std::string& zone = {}) {
   auto both = std::make_shared<fake_neighbours>(std::vector<cluster::placement_node>{
-      {virtual_node::self, "", true, true}, {node_id(77), "", true, true}});
+      {virtual_node::self, zone, true, true}, {node_id(77), zone, true, true}});
   both->sees = [sees](node_id, const checks::check_request&) { return sees; };
   return both;
 }
@@ -117,8 +118,16 @@ BOOST_AUTO_TEST_CASE(among_others_a_blind_node_changes_no_state_and_says_so) {
   BOOST_TEST((node.blinded_by(sense::names) == failure_reason::dns_servfail));
 }
 
-BOOST_AUTO_TEST_CASE(an_uplink_that_all_nodes_share_takes_no_site_down) {
+BOOST_AUTO_TEST_CASE(an_outage_of_all_sites_is_one_when_another_node_confirms_it) {
   several_sites node(another(down(failure_reason::connect_timeout)));
+  node.fail(4, failure_reason::connect_timeout);
+  node.advance(15s);
+  BOOST_TEST(node.count(monitor_state::down) == 4U);
+  BOOST_TEST((node.blinded_by(sense::internet) == failure_reason::none));
+}
+
+BOOST_AUTO_TEST_CASE(an_uplink_that_the_nodes_of_a_zone_share_takes_no_site_down) {
+  several_sites node(another(down(failure_reason::connect_timeout), "office"));
   node.fail(4, failure_reason::connect_timeout);
   node.advance(1min);
   BOOST_TEST(node.state->committed.empty());

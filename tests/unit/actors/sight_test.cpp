@@ -37,19 +37,20 @@ checks::check_outcome down(failure_reason reason, const std::string& address = "
 /// A node that reached these sites, and how it sees them now.
 struct eyes : sight {
   void know(const std::string& host, const std::string& address, bool is_looked_up = true) {
-    note(site(host), up(address, is_looked_up));
+    note(site(host), up(address, is_looked_up), now);
     sees[site(host).url] = up(address, is_looked_up);
   }
   /// What a failure of that site says about the node.
   bool is_blind_after(const std::string& host, const checks::check_outcome& found,
                       testimony of_others = testimony::none) {
     const auto with = sense_of(found.reason, found.address).value();
-    return finish(with, look(with, {site(host), found.reason, found.address}, of_others));
+    return finish(with, look(with, {site(host), found.reason, found.address}, of_others, now));
   }
-  bool look_once_more(sense with) { return finish(with, look_again(with)); }
+  bool look_once_more(sense with) { return finish(with, look_again(with, now)); }
 
   std::map<std::string, checks::check_outcome> sees;  ///< By URL.
   std::vector<std::string> looked_at;
+  steady_time now;
 
  private:
   bool finish(sense with, const std::vector<checks::check_request>& landmarks) {
@@ -199,6 +200,44 @@ BOOST_FIXTURE_TEST_CASE(looks_take_turns_among_the_landmarks_and_know_no_more_th
       ++seen[one];
   }
   BOOST_TEST(seen.size() == 32U);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_site_that_nobody_watches_any_more_excuses_no_outage, eyes) {
+  know("retired.example", "1.1.1.1");
+  sees["http://retired.example/"] = down(connect_timeout, "1.1.1.1");
+  now += std::chrono::minutes(2);
+  BOOST_TEST(!is_blind_after("shop.example", down(connect_timeout, "1.1.1.2")));
+  BOOST_TEST(looked_at.empty());
+}
+
+BOOST_FIXTURE_TEST_CASE(blindness_lasts_while_its_sites_are_watched_and_an_hour_longer, eyes) {
+  know("a.example", "1.1.1.1");
+  const auto silence = sees["http://a.example/"] = down(connect_timeout, "1.1.1.1");
+  BOOST_TEST_REQUIRE(is_blind_after("b.example", down(connect_timeout, "1.1.1.2")));
+  now += std::chrono::hours(5);
+  note(site("a.example"), silence, now);
+  now += std::chrono::minutes(59);
+  BOOST_TEST(look_once_more(sense::internet));
+  now += std::chrono::minutes(5);
+  BOOST_TEST(!look_once_more(sense::internet));
+}
+
+BOOST_FIXTURE_TEST_CASE(sites_that_were_given_up_do_not_outvote_a_new_one, eyes) {
+  know("a.example", "1.1.1.1");
+  know("b.example", "1.1.1.2");
+  sees["http://a.example/"] = sees["http://b.example/"] = down(connect_timeout, "1.1.1.1");
+  BOOST_TEST_REQUIRE(is_blind_after("a.example", down(connect_timeout, "1.1.1.1")));
+  now += std::chrono::minutes(2);
+  know("new.example", "1.1.1.3");
+  BOOST_TEST(look_once_more(sense::internet));
+  BOOST_TEST(!look_once_more(sense::internet));
+}
+
+BOOST_AUTO_TEST_CASE(the_word_of_another_node_counts_unless_it_may_have_the_same_trouble) {
+  BOOST_TEST((testimony_of("berlin", "paris", dns_timeout) == testimony::independent));
+  BOOST_TEST((testimony_of("berlin", "berlin", connect_timeout) == testimony::shared));
+  BOOST_TEST((testimony_of("", "", connect_timeout) == testimony::independent));
+  BOOST_TEST((testimony_of("", "paris", dns_timeout) == testimony::shared));
 }
 
 BOOST_AUTO_TEST_SUITE_END()
