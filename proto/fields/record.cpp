@@ -22,10 +22,13 @@ wire_type wire_type_of(const member_type& type) {
   return WireFormatLite::WIRETYPE_LENGTH_DELIMITED;
 }
 
-/// Appends fields to a string.
+/// Writes the fields of one message.
 class field_writer {
  public:
-  explicit field_writer(std::string& to) : to_(to) {}
+  [[nodiscard]] std::string take() && {
+    to_.resize(size_);
+    return std::move(to_);
+  }
 
   void write_record(const record& about, const void* value) {
     for (const auto i : about.by_number()) {
@@ -49,7 +52,8 @@ class field_writer {
         if (bytes.empty() && zero == emptiness::is_absence) return;
         head(number, WireFormatLite::WIRETYPE_LENGTH_DELIMITED);
         varint(bytes.size());
-        to_.append(bytes);
+        bytes.copy(reinterpret_cast<char*>(space_for(bytes.size())), bytes.size());
+        size_ += bytes.size();
         return;
       }
       case member_kind::number:
@@ -111,13 +115,16 @@ class field_writer {
   template <class Write>
   void nest(uint32_t number, Write write) {
     head(number, WireFormatLite::WIRETYPE_LENGTH_DELIMITED);
-    const auto start = to_.size();
-    to_.push_back('\0');  // Room for the length of most.
+    const auto start = size_;
+    varint(0);  // Room for the length of most.
     write();
-    uint8_t length[5];
-    const auto* end = CodedOutputStream::WriteVarint32ToArray(
-        static_cast<uint32_t>(to_.size() - start - 1), length);
-    to_.replace(start, 1, reinterpret_cast<const char*>(length), static_cast<size_t>(end - length));
+    const auto length = size_ - start - 1;
+    if (const auto more = CodedOutputStream::VarintSize64(length) - 1; more > 0) {
+      auto* const end = space_for(more);
+      std::copy_backward(end - length, end, end + more);
+      size_ += more;
+    }
+    CodedOutputStream::WriteVarint64ToArray(length, byte_at(start));
   }
 
   void head(uint32_t number, wire_type type) {
@@ -125,18 +132,23 @@ class field_writer {
   }
   void write_number(const member_type& type, uint64_t value) {
     if (type.kind == member_kind::number) return varint(value);
-    uint8_t bytes[8];
-    CodedOutputStream::WriteLittleEndian64ToArray(value, bytes);
-    to_.append(reinterpret_cast<const char*>(bytes), sizeof bytes);
+    CodedOutputStream::WriteLittleEndian64ToArray(value, space_for(sizeof value));
+    size_ += sizeof value;
   }
   void varint(uint64_t value) {
-    if (value < 0x80) return to_.push_back(static_cast<char>(value));
-    uint8_t bytes[10];
-    const auto* end = CodedOutputStream::WriteVarint64ToArray(value, bytes);
-    to_.append(reinterpret_cast<const char*>(bytes), static_cast<size_t>(end - bytes));
+    constexpr size_t longest = 10;
+    auto* const start = space_for(longest);
+    size_ += static_cast<size_t>(CodedOutputStream::WriteVarint64ToArray(value, start) - start);
   }
+  /// The end of what is written, with so many bytes behind it.
+  uint8_t* space_for(size_t bytes) {
+    if (size_ + bytes > to_.size()) to_.resize(2 * size_ + bytes);
+    return byte_at(size_);
+  }
+  uint8_t* byte_at(size_t offset) { return reinterpret_cast<uint8_t*>(to_.data()) + offset; }
 
-  std::string& to_;
+  std::string to_ = std::string(256, '\0');  ///< Enough for most.
+  size_t size_ = 0;                          ///< Of what is written in it.
   std::string room_;
 };
 
@@ -406,10 +418,9 @@ result<void> check_elements(const row& row, const void* list) {
 }  // namespace
 
 std::string encoded(const record& about, const void* value) {
-  std::string bytes;
-  bytes.reserve(256);
-  field_writer(bytes).write_record(about, value);
-  return bytes;
+  field_writer writer;
+  writer.write_record(about, value);
+  return std::move(writer).take();
 }
 
 result<void> decode_into(const record& about, void* value, std::string_view bytes,

@@ -22,6 +22,14 @@ std::string_view name_of(errc code) {
   return "internal";
 }
 
+error::error(errc code, std::string reason, std::string message)
+    : code_(code), reason_(std::move(reason)), message_(std::move(message)) {}
+error::error(const error&) = default;
+error::error(error&&) noexcept = default;
+error& error::operator=(const error&) = default;
+error& error::operator=(error&&) noexcept = default;
+error::~error() = default;
+
 error error::at(std::string field) && {
   field_ = std::move(field);
   return std::move(*this);

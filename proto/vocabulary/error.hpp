@@ -44,8 +44,13 @@ struct reached_limit {
 /// in the way, `retry_after` when waiting helps and the wait is known.
 class [[nodiscard]] error {
  public:
-  error(errc code, std::string reason, std::string message)
-      : code_(code), reason_(std::move(reason)), message_(std::move(message)) {}
+  error(errc code, std::string reason, std::string message);
+  // Not inline: nearly every function passes an error on, and hardly any call has one.
+  error(const error&);
+  error(error&&) noexcept;
+  error& operator=(const error&);
+  error& operator=(error&&) noexcept;
+  ~error();
 
   /// The same error, about the input `field` (a path such as `monitor.url`).
   [[nodiscard]] error at(std::string field) &&;

@@ -51,7 +51,8 @@ class [[nodiscard]] result<void> {
  public:
   using value_type = void;
 
-  result() = default;
+  // Not `= default`: then each `return {}` would fill the room for an error with zeros.
+  result() : failure_(std::nullopt) {}
   result(error failure) : failure_(std::move(failure)) {}
 
   [[nodiscard]] bool has_value() const { return !failure_; }
