@@ -54,7 +54,7 @@ BOOST_FIXTURE_TEST_CASE(the_text_is_sent_as_it_is_and_the_answer_must_have_the_o
 }
 
 BOOST_FIXTURE_TEST_CASE(a_text_is_found_that_comes_byte_by_byte, tcp_target) {
-  BOOST_TEST(ask("/drip", "\r\n\r\nDRIP").result == check_result::up);
+  BOOST_TEST(ask("/drip", "\r\n\r\nok").result == check_result::up);
 }
 
 BOOST_FIXTURE_TEST_CASE(each_way_not_to_answer_has_its_reason, tcp_target) {
