@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/gateway/history/account_places.hpp"
 #include "actors/gateway/history/downtime.hpp"
 #include "actors/gateway/history/heartbeat_cursor.hpp"
 #include "actors/gateway/history/history_range.hpp"
@@ -63,210 +62,157 @@ result<heartbeat_page> page_of(const storage::table_reader& state, std::vector<h
   return page;
 }
 
+result<slot_range> wanted_slots(const heartbeat_query& query, timestamp oldest) {
+  if (auto sound = check_page(query.limit, heartbeat_limit_max, 0); !sound) {
+    return sound.failure();
+  }
+  if (auto sound = check_range(query.slots); !sound) return sound.failure();
+  auto slots = shown_slots(query.slots, oldest);
+  if (query.cursor.empty()) return slots;
+  const auto last = parse_cursor(query.cursor);
+  if (!last) {
+    return error(errc::invalid_argument, "invalid_parameter",
+                 "cursor is none that an earlier answer gave as next_cursor")
+        .at("cursor");
+  }
+  slots.to = std::min(slots.to, *last);
+  return slots;
+}
+
+result<window_statistics> measured_window(const heartbeat_history& history, monitor_number number,
+                                          std::chrono::hours window, const window_hours& span,
+                                          const std::vector<transition_record>& newest_first) {
+  window_statistics found;
+  found.window = window;
+  found.from = span.from;
+  found.to = span.to;
+  const auto down = downtime_of(newest_first, span.from, span.to);
+  found.downtime = std::chrono::floor<std::chrono::seconds>(down.total);
+  found.incidents = down.incidents;
+  if (!span.hours) return found;
+  const auto counts = history.counts(number, span.to, *span.hours);
+  if (!counts) return counts.failure();
+  found.measured = measured(*counts);
+  if (!found.measured.response_ms_average) return found;
+  const auto responses = history.responses(number, span.to, *span.hours);
+  if (!responses) return responses.failure();
+  found.response_ms_p50 = percentile(*responses, 500, found.measured);
+  found.response_ms_p95 = percentile(*responses, 950, found.measured);
+  found.response_ms_p99 = percentile(*responses, 990, found.measured);
+  return found;
+}
+
+result<monitor_series> points(const heartbeat_history& history,
+                              const heartbeat_history::question& asked, std::chrono::seconds step) {
+  monitor_series found{asked.slots.from, asked.slots.to, step, {}};
+  if (asked.slots.from >= asked.slots.to) return found;
+  const auto read = history.series(asked, step);
+  if (!read) return read.failure();
+  found.points.reserve(read->size());
+  for (const auto& one : *read)
+    found.points.push_back({one.from, measured(one.counts)});
+  return found;
+}
+
 }  // namespace
 
-class control_history_gateway::state {
- public:
-  state(const gateway_services& shared, const cluster::heartbeat_readers& heartbeats)
-      : services_(shared), heartbeats_(heartbeats) {}
-
-  /// A question that was found to be allowed: about which monitor, and from when on.
-  struct subject {
-    monitor_number number;
-    timestamp now;
-    timestamp oldest;
-    cluster::heartbeat_readers::reader from;
-  };
-  [[nodiscard]] result<subject> admit(const caller& who, const monitor_id& id) const {
-    if (services_.is_stopping) return refused_stopping();
-    const auto rows = services_.control.view();
-    const auto found = owned_monitor(rows, who, id);
-    if (!found) return found.failure();
-    const auto now = services_.time.now();
-    const auto oldest = oldest_shown_to(rows, who, now);
-    if (!oldest) return oldest.failure();
-    auto from = heartbeats_.of(id);
-    if (!from) return from.failure();
-    return subject{found->number, now, *oldest, *std::move(from)};
-  }
-
-  void heartbeats(const caller& who, const monitor_id& id, const heartbeat_query& query,
-                  reply<heartbeat_page> answer) const {
-    const auto about = admit(who, id);
-    if (!about) return answer(about.failure());
-    const auto slots = wanted_slots(query, about->oldest);
-    if (!slots) return answer(slots.failure());
-    if (slots->from >= slots->to) return answer(heartbeat_page());
-    // One more than is shown tells whether there are more.
-    const size_t wanted = size_t{query.limit} + 1;
-    const auto& history = about->from.history;
-    if (slots->to == timestamp::max()) {
-      auto beats = history->recent(about->number, slots->from, wanted, query.include_no_data);
-      if (beats) return answer(page_of(services_.control.view(), *std::move(beats), query.limit));
-    }
-    const heartbeat_history::question asked{about->number, about->now, *slots,
-                                            query.include_no_data};
-    read_later(reading_thread(services_, about->from.is_here), who.account, std::move(answer),
-               [this, history, asked, wanted]() -> result<heartbeat_page> {
-                 auto beats = history->newest(asked, wanted);
-                 if (!beats) return beats.failure();
-                 return page_of(services_.control.view(), *std::move(beats), wanted - 1);
-               });
-  }
-
-  void statistics(const caller& who, const monitor_id& id, std::chrono::hours window,
-                  reply<window_statistics> answer) const {
-    const auto about = admit(who, id);
-    if (!about) return answer(about.failure());
-    const auto span = hours_of_window(window, about->oldest, about->now);
-    const auto number = about->number;
-    const auto changes = transitions_of(services_.control.view(), number, few_transitions);
-    if (!changes) return answer(changes.failure());
-    const bool is_whole = changes->size() < few_transitions || changes->back().at <= span.from;
-    const auto& [is_here, history] = about->from;
-    if (is_whole && is_here) {
-      return answer(measured_window(*history, number, window, span, *changes));
-    }
-    read_later(reading_thread(services_, is_here), who.account, std::move(answer),
-               [this, from = about->from, number, window, span]() -> result<window_statistics> {
-                 const auto all = transitions_of(services_.control.view(), number,
-                                                 storage::transitions_per_monitor_max);
-                 if (!all) return all.failure();
-                 return measured_window(*from.history, number, window, span, *all);
-               });
-  }
-
-  void series(const caller& who, const monitor_id& id, const series_query& query,
-              reply<monitor_series> answer) const {
-    const auto about = admit(who, id);
-    if (!about) return answer(about.failure());
-    const auto range = range_of_series(query, about->oldest, about->now);
-    if (!range) return answer(range.failure());
-    const heartbeat_history::question asked{about->number, about->now, range->slots, true};
-    const auto read = [history = about->from.history, asked, step = range->step] {
-      return points(*history, asked, step);
-    };
-    // Whole days come from roll-ups.
-    const bool is_short = range->step >= std::chrono::days(1) || asked.slots.from >= asked.slots.to;
-    if (is_short && about->from.is_here) return answer(read());
-    read_later(reading_thread(services_, about->from.is_here), who.account, std::move(answer),
-               read);
-  }
-
-  void export_heartbeats(const caller& who, const monitor_id& id, const time_range& wanted,
-                         export_format format, reply<std::shared_ptr<part_source>> answer) {
-    const auto about = admit(who, id);
-    if (!about) return answer(about.failure());
-    if (auto sound = check_range(wanted); !sound) return answer(sound.failure());
-    auto slots = shown_slots(wanted, about->oldest);
-    // An end that does not move, so that slow readers get there.
-    slots.to = std::min(slots.to, about->now + std::chrono::milliseconds(1));
-    auto place = exports_.take(who.account);
-    if (!place) {
-      return answer(error(errc::unavailable, "queue_full", "too many exports are under way"));
-    }
-    std::shared_ptr<part_source> made = std::make_shared<heartbeat_export>(
-        services_, heartbeats_, std::move(place),
-        heartbeat_export::order{who, id, slots, std::move(format)});
-    answer(std::move(made));
-  }
-
-  [[nodiscard]] export_counters exports() const {
-    const auto now = exports_.counters();
-    return {now.taken, now.refused};
-  }
-
- private:
-  [[nodiscard]] static result<slot_range> wanted_slots(const heartbeat_query& query,
-                                                       timestamp oldest) {
-    if (auto sound = check_page(query.limit, heartbeat_limit_max, 0); !sound) {
-      return sound.failure();
-    }
-    if (auto sound = check_range(query.slots); !sound) return sound.failure();
-    auto slots = shown_slots(query.slots, oldest);
-    if (query.cursor.empty()) return slots;
-    const auto last = parse_cursor(query.cursor);
-    if (!last) {
-      return error(errc::invalid_argument, "invalid_parameter",
-                   "cursor is none that an earlier answer gave as next_cursor")
-          .at("cursor");
-    }
-    slots.to = std::min(slots.to, *last);
-    return slots;
-  }
-
-  [[nodiscard]] static result<window_statistics> measured_window(
-      const heartbeat_history& history, monitor_number number, std::chrono::hours window,
-      const window_hours& span, const std::vector<transition_record>& newest_first) {
-    window_statistics found;
-    found.window = window;
-    found.from = span.from;
-    found.to = span.to;
-    const auto down = downtime_of(newest_first, span.from, span.to);
-    found.downtime = std::chrono::floor<std::chrono::seconds>(down.total);
-    found.incidents = down.incidents;
-    if (!span.hours) return found;
-    const auto counts = history.counts(number, span.to, *span.hours);
-    if (!counts) return counts.failure();
-    found.measured = measured(*counts);
-    if (!found.measured.response_ms_average) return found;
-    const auto responses = history.responses(number, span.to, *span.hours);
-    if (!responses) return responses.failure();
-    found.response_ms_p50 = percentile(*responses, 500, found.measured);
-    found.response_ms_p95 = percentile(*responses, 950, found.measured);
-    found.response_ms_p99 = percentile(*responses, 990, found.measured);
-    return found;
-  }
-
-  [[nodiscard]] static result<monitor_series> points(const heartbeat_history& history,
-                                                     const heartbeat_history::question& asked,
-                                                     std::chrono::seconds step) {
-    monitor_series found{asked.slots.from, asked.slots.to, step, {}};
-    if (asked.slots.from >= asked.slots.to) return found;
-    const auto read = history.series(asked, step);
-    if (!read) return read.failure();
-    found.points.reserve(read->size());
-    for (const auto& one : *read)
-      found.points.push_back({one.from, measured(one.counts)});
-    return found;
-  }
-
-  const gateway_services services_;
-  const cluster::heartbeat_readers& heartbeats_;
-  account_places exports_{{.taken_max = exports_max, .taken_of_one_max = exports_of_account_max}};
+/// A question that was found to be allowed: about which monitor, and from when on.
+struct control_history_gateway::subject {
+  monitor_number number;
+  timestamp now;
+  timestamp oldest;
+  cluster::heartbeat_readers::reader from;
 };
 
 control_history_gateway::control_history_gateway(const gateway_services& shared,
                                                  const cluster::heartbeat_readers& heartbeats)
-    : state_(std::make_unique<state>(shared, heartbeats)) {}
-
-control_history_gateway::~control_history_gateway() = default;
+    : services_(shared), heartbeats_(heartbeats) {}
 
 void control_history_gateway::heartbeats(const caller& who, const monitor_id& id,
                                          const heartbeat_query& query,
                                          reply<heartbeat_page> answer) {
-  state_->heartbeats(who, id, query, std::move(answer));
+  const auto about = admit(who, id);
+  if (!about) return answer(about.failure());
+  const auto slots = wanted_slots(query, about->oldest);
+  if (!slots) return answer(slots.failure());
+  if (slots->from >= slots->to) return answer(heartbeat_page());
+  // One more than is shown tells whether there are more.
+  const size_t wanted = size_t{query.limit} + 1;
+  const auto& history = about->from.history;
+  if (slots->to == timestamp::max()) {
+    auto beats = history->recent(about->number, slots->from, wanted, query.include_no_data);
+    if (beats) return answer(page_of(services_.control.view(), *std::move(beats), query.limit));
+  }
+  const heartbeat_history::question asked{about->number, about->now, *slots, query.include_no_data};
+  read_later(reading_thread(services_, about->from.is_here), who.account, std::move(answer),
+             [this, history, asked, wanted]() -> result<heartbeat_page> {
+               auto beats = history->newest(asked, wanted);
+               if (!beats) return beats.failure();
+               return page_of(services_.control.view(), *std::move(beats), wanted - 1);
+             });
 }
 
 void control_history_gateway::statistics(const caller& who, const monitor_id& id,
                                          std::chrono::hours window,
                                          reply<window_statistics> answer) {
-  state_->statistics(who, id, window, std::move(answer));
+  const auto about = admit(who, id);
+  if (!about) return answer(about.failure());
+  const auto span = hours_of_window(window, about->oldest, about->now);
+  const auto number = about->number;
+  const auto changes = transitions_of(services_.control.view(), number, few_transitions);
+  if (!changes) return answer(changes.failure());
+  const bool is_whole = changes->size() < few_transitions || changes->back().at <= span.from;
+  const auto& [is_here, history] = about->from;
+  if (is_whole && is_here) {
+    return answer(measured_window(*history, number, window, span, *changes));
+  }
+  read_later(reading_thread(services_, is_here), who.account, std::move(answer),
+             [this, from = about->from, number, window, span]() -> result<window_statistics> {
+               const auto all = transitions_of(services_.control.view(), number,
+                                               storage::transitions_per_monitor_max);
+               if (!all) return all.failure();
+               return measured_window(*from.history, number, window, span, *all);
+             });
 }
 
 void control_history_gateway::series(const caller& who, const monitor_id& id,
                                      const series_query& query, reply<monitor_series> answer) {
-  state_->series(who, id, query, std::move(answer));
+  const auto about = admit(who, id);
+  if (!about) return answer(about.failure());
+  const auto range = range_of_series(query, about->oldest, about->now);
+  if (!range) return answer(range.failure());
+  const heartbeat_history::question asked{about->number, about->now, range->slots, true};
+  const auto read = [history = about->from.history, asked, step = range->step] {
+    return points(*history, asked, step);
+  };
+  // Whole days come from roll-ups.
+  const bool is_short = range->step >= std::chrono::days(1) || asked.slots.from >= asked.slots.to;
+  if (is_short && about->from.is_here) return answer(read());
+  read_later(reading_thread(services_, about->from.is_here), who.account, std::move(answer), read);
 }
 
 void control_history_gateway::export_heartbeats(const caller& who, const monitor_id& id,
-                                                const time_range& slots, export_format format,
+                                                const time_range& wanted, export_format format,
                                                 reply<std::shared_ptr<part_source>> answer) {
-  state_->export_heartbeats(who, id, slots, std::move(format), std::move(answer));
+  const auto about = admit(who, id);
+  if (!about) return answer(about.failure());
+  if (auto sound = check_range(wanted); !sound) return answer(sound.failure());
+  auto slots = shown_slots(wanted, about->oldest);
+  // An end that does not move, so that slow readers get there.
+  slots.to = std::min(slots.to, about->now + std::chrono::milliseconds(1));
+  auto place = exports_.take(who.account);
+  if (!place) {
+    return answer(error(errc::unavailable, "queue_full", "too many exports are under way"));
+  }
+  std::shared_ptr<part_source> made = std::make_shared<heartbeat_export>(
+      services_, heartbeats_, std::move(place),
+      heartbeat_export::order{who, id, slots, std::move(format)});
+  answer(std::move(made));
 }
 
 control_history_gateway::export_counters control_history_gateway::exports() const {
-  return state_->exports();
+  const auto now = exports_.counters();
+  return {now.taken, now.refused};
 }
 
 const figure_rows<control_history_gateway::export_counters>
@@ -275,5 +221,19 @@ const figure_rows<control_history_gateway::export_counters>
         {exports_max, "statushive_queue_items_max", "", "queue", "exports"},
         {&export_counters::refused, "statushive_queue_refusals_total", "", "queue", "exports"},
 };
+
+result<control_history_gateway::subject> control_history_gateway::admit(
+    const caller& who, const monitor_id& id) const {
+  if (services_.is_stopping) return refused_stopping();
+  const auto rows = services_.control.view();
+  const auto found = owned_monitor(rows, who, id);
+  if (!found) return found.failure();
+  const auto now = services_.time.now();
+  const auto oldest = oldest_shown_to(rows, who, now);
+  if (!oldest) return oldest.failure();
+  auto from = heartbeats_.of(id);
+  if (!from) return from.failure();
+  return subject{found->number, now, *oldest, *std::move(from)};
+}
 
 }  // namespace statushive

@@ -4,6 +4,7 @@
 #include <memory>
 
 #include "actors/gateway/control/gateway_services.hpp"
+#include "actors/gateway/history/account_places.hpp"
 #include "actors/gateway/history_gateway.hpp"
 #include "proto/vocabulary/figures.hpp"
 
@@ -23,7 +24,6 @@ class control_history_gateway final : public history_gateway {
   /// `heartbeats` must outlive the object and the exports that it gave.
   control_history_gateway(const gateway_services& shared,
                           const cluster::heartbeat_readers& heartbeats);
-  ~control_history_gateway() override;
 
   /// Exports under way. Each has a part in memory while its client takes it: all together half of
   /// what the edge keeps for slow readers.
@@ -48,8 +48,13 @@ class control_history_gateway final : public history_gateway {
   [[nodiscard]] export_counters exports() const;
 
  private:
-  class state;
-  std::unique_ptr<state> state_;
+  struct subject;
+
+  [[nodiscard]] result<subject> admit(const caller& who, const monitor_id& id) const;
+
+  const gateway_services services_;
+  const cluster::heartbeat_readers& heartbeats_;
+  account_places exports_{{.taken_max = exports_max, .taken_of_one_max = exports_of_account_max}};
 };
 
 }  // namespace statushive

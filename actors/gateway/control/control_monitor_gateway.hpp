@@ -1,7 +1,5 @@
 #pragma once
 
-#include <memory>
-
 #include "actors/gateway/control/gateway_services.hpp"
 #include "actors/gateway/monitor_gateway.hpp"
 
@@ -20,7 +18,6 @@ class control_monitor_gateway final : public monitor_gateway {
   /// `heartbeats` must outlive the object.
   control_monitor_gateway(const gateway_services& shared,
                           const cluster::heartbeat_readers& heartbeats);
-  ~control_monitor_gateway() override;
 
   void list(const caller& who, const monitor_query& query, reply<monitor_list> answer) override;
   void show(const caller& who, const monitor_id& id, reply<monitor_details> answer) override;
@@ -30,8 +27,16 @@ class control_monitor_gateway final : public monitor_gateway {
   void remove(const caller& who, const monitor_id& id, reply<void> answer) override;
 
  private:
-  class state;
-  std::unique_ptr<state> state_;
+  void page(const account_id& account, const monitor_query& query,
+            reply<monitor_list> answer) const;
+  [[nodiscard]] result<monitor_spec> complete(const caller& who, monitor_draft draft) const;
+  [[nodiscard]] result<void> check_patch(const caller& who, const monitor_id& id,
+                                         const monitor_patch& patch) const;
+  [[nodiscard]] result<void> check_removal(const caller& who, const monitor_id& id) const;
+  [[nodiscard]] command_proposer::done overview_to(reply<monitor_overview> answer) const;
+
+  const gateway_services services_;
+  const cluster::heartbeat_readers& heartbeats_;
 };
 
 }  // namespace statushive

@@ -5,6 +5,10 @@
 
 #include "actors/gateway/control/gateway_services.hpp"
 #include "actors/gateway/identity/rate_limiter.hpp"
+#include "actors/gateway/identity/refresh_token.hpp"
+#include "actors/gateway/identity/token_identifier.hpp"
+#include "actors/gateway/identity/token_keyring.hpp"
+#include "actors/gateway/identity/wrong_passwords.hpp"
 #include "actors/gateway/session_gateway.hpp"
 #include "proto/vocabulary/figures.hpp"
 
@@ -21,7 +25,6 @@ class control_session_gateway final : public session_gateway {
   static constexpr size_t addresses_max = 65'536;
 
   explicit control_session_gateway(const gateway_services& shared);
-  ~control_session_gateway() override;
 
   void log_in(const std::string& email, const std::string& password,
               const std::string& source_address, reply<token_grant> answer) override;
@@ -45,8 +48,26 @@ class control_session_gateway final : public session_gateway {
   [[nodiscard]] statistics counters() const;
 
  private:
-  class state;
-  std::unique_ptr<state> state_;
+  struct login_attempt;
+  struct password_change;
+
+  void submit(std::shared_ptr<login_attempt> attempt);
+  void submit(std::shared_ptr<password_change> change);
+  void end_each(const caller& who, std::vector<session_id> sessions, reply<void> answer);
+  void end_others(const caller& who, reply<void> answer);
+  [[nodiscard]] result<void> check_password_change(const caller& who, const std::string& wanted);
+  [[nodiscard]] result<profile> self(const caller& who) const;
+  void log_in(const std::shared_ptr<login_attempt>& attempt);
+  void change_password(const std::shared_ptr<password_change>& change);
+  [[nodiscard]] result<profile> authenticated(const login_attempt& attempt);
+  [[nodiscard]] result<profile> owner_of(const refresh_token& presented) const;
+  [[nodiscard]] result<token_grant> grant_for(profile owner, const refresh_token& token) const;
+
+  const gateway_services services_;
+  const token_keyring keyring_;
+  const token_identifier identifier_;
+  wrong_passwords attempts_;
+  const std::string unmatched_hash_;
 };
 
 }  // namespace statushive

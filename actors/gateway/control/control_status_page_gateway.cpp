@@ -26,23 +26,6 @@ using storage::table_reader;
 constexpr int tries_max = 32;
 constexpr uint32_t small_numbers_max = 9;
 
-/// A change on its way, perhaps more than once.
-struct change {
-  caller who;
-  status_page_id id;  ///< Nil for a creation.
-  status_page_changes wanted;
-  reply<status_page> answer;
-  int tries = 0;
-
-  ~change() {
-    if (wanted.password) wipe(*wanted.password);
-  }
-  [[nodiscard]] bool has_new_password() const {
-    return wanted.password && !wanted.password->empty();
-  }
-};
-using shared_change = std::shared_ptr<change>;
-
 bool failed_with(const command_result& outcome, std::string_view reason) {
   return !outcome && outcome.failure().reason() == reason;
 }
@@ -71,217 +54,216 @@ result<void> read_logo(status_page_changes& wanted) {
 
 }  // namespace
 
-class control_status_page_gateway::state {
- public:
-  state(const gateway_services& shared, const cluster::heartbeat_readers& readers)
-      : services(shared), heartbeats(readers) {}
+/// A change on its way, perhaps more than once.
+struct control_status_page_gateway::change {
+  caller who;
+  status_page_id id;  ///< Nil for a creation.
+  status_page_changes wanted;
+  reply<status_page> answer;
+  int tries = 0;
 
-  result<status_page_list> page(const account_id& account, const status_page_query& query) const {
-    auto found = list_status_pages(services.control.view(), account, {query.limit, query.offset},
-                                   query.name);
-    if (!found) return found.failure();
-    return status_page_list{std::move(found->pages), found->total};
+  ~change() {
+    if (wanted.password) wipe(*wanted.password);
   }
-
-  result<status_page> existing(const caller& who, const status_page_id& id) const {
-    return owned(find_status_page(services.control.view(), id), who, "status page", id);
+  [[nodiscard]] bool has_new_password() const {
+    return wanted.password && !wanted.password->empty();
   }
-
-  void show(const caller& who, const status_page_id& id, reply<status_page_details> answer) const {
-    auto found = existing(who, id);
-    if (!found) return answer(found.failure());
-    auto monitors = monitors_of(services.control.view(), *found);
-    if (!monitors) return answer(monitors.failure());
-    add_latest(heartbeats, *std::move(monitors),
-               [page = *std::move(found),
-                answer = std::move(answer)](result<std::vector<monitor_overview>> shown) {
-                 if (!shown) return answer(shown.failure());
-                 answer(status_page_details{page, *std::move(shown)});
-               });
-  }
-
-  /// What can be refused without a hash is refused on the caller's thread.
-  void begin(const caller& who, const status_page_id& id, status_page_changes wanted,
-             reply<status_page> answer) {
-    const shared_change asked(new change{who, id, std::move(wanted), std::move(answer)});
-    if (auto ready = prepare(*asked); !ready) return asked->answer(ready.failure());
-    if (!asked->has_new_password()) return propose(asked);
-    services.passwords.submit(who.account, [this, asked](const result<void>& turn) {
-      if (!turn) return asked->answer(turn.failure());
-      auto hash = hash_password(*asked->wanted.password);
-      if (!hash) return asked->answer(hash.failure());
-      asked->wanted.patch[&status_page_spec::password_hash] = *std::move(hash);
-      propose(asked);
-    });
-  }
-
-  const gateway_services services;
-
- private:
-  /// Checks what is asked for, and reads the logo.
-  result<void> prepare(change& asked) const {
-    if (auto allowed = require_role(asked.who, role::editor); !allowed) return allowed;
-    status_page_spec present;
-    if (!asked.id.is_nil()) {
-      auto subject = existing(asked.who, asked.id);
-      if (!subject) return subject.failure();
-      present = std::move(subject->spec);
-    }
-    auto& patch = asked.wanted.patch;
-    if (auto read = read_logo(asked.wanted); !read) return read;
-    const auto* zone = patch.find(&status_page_spec::time_zone);
-    if (zone != nullptr && !is_time_zone(*zone)) {
-      return invalid_field("time_zone", "is \"" + *zone +
-                                            "\", allowed are the names of the IANA database, such "
-                                            "as Europe/Paris");
-    }
-    if (asked.has_new_password()) {
-      if (auto sound = validate_password(*asked.wanted.password); !sound) return sound;
-    } else if (asked.wanted.password) {
-      patch[&status_page_spec::password_hash] = "";
-    }
-    auto merged = patch;
-    if (auto sound = arrange(present.monitors, asked.wanted, merged); !sound) return sound;
-    auto spec = merged.applied_to(std::move(present));
-    if (asked.id.is_nil() && !patch.find(&status_page_spec::slug)) spec.slug = slug_from(spec.name);
-    return validate(spec);
-  }
-
-  /// `base`, or that with a number that no page has yet. Small ones are tried first; then any, so
-  /// that many pages of one name cost no long search.
-  result<std::string> free_slug(const std::string& base) const {
-    const auto now = services.control.view();
-    for (uint32_t attempt = 1; attempt <= tries_max; ++attempt) {
-      uint32_t number = attempt;
-      if (attempt > small_numbers_max) {
-        services.random.fill({reinterpret_cast<uint8_t*>(&number), sizeof number});
-        number = small_numbers_max + 1 + number % 1'000'000;
-      }
-      const auto ending = number == 1 ? std::string() : '-' + std::to_string(number);
-      auto slug = base.substr(0, slug_bytes_max - ending.size()) + ending;
-      const auto taken = find_status_page_by_slug(now, slug);
-      if (!taken) return taken.failure();
-      if (!*taken) return slug;
-    }
-    return error(errc::already_exists, "slug_taken",
-                 "the slug " + base + " is another status page's, with all numbers tried")
-        .at("slug");
-  }
-
-  void propose(const shared_change& asked) {
-    auto done = asked->id.is_nil() ? propose_creation(asked) : propose_update(asked);
-    if (!done) asked->answer(done.failure());
-  }
-
-  result<void> propose_creation(const shared_change& asked) {
-    auto patch = asked->wanted.patch;
-    if (auto sound = arrange({}, asked->wanted, patch); !sound) return sound;
-    auto spec = patch.applied_to({});
-    const bool is_chosen = patch.find(&status_page_spec::slug) != nullptr;
-    if (!is_chosen) {
-      auto slug = free_slug(slug_from(spec.name));
-      if (!slug) return slug.failure();
-      spec.slug = *std::move(slug);
-    }
-    create_status_page body{services.proposer.make_id<status_page_id>(), asked->who.account,
-                            std::move(spec)};
-    services.proposer.propose(
-        asked->who, std::move(body), [this, asked, is_chosen](const command_result& outcome) {
-          if (!is_chosen && failed_with(outcome, "slug_taken") && ++asked->tries < tries_max) {
-            return propose_again(asked);
-          }
-          finish(*asked, outcome);
-        });
-    return {};
-  }
-
-  result<void> propose_update(const shared_change& asked) {
-    auto patch = asked->wanted.patch;
-    auto who = asked->who;
-    // What a half of an arrangement is put together with must still be there when it is applied.
-    const bool is_bound = builds_on_present(asked->wanted);
-    if (is_bound || asked->wanted.monitors) {
-      const auto subject = existing(who, asked->id);
-      if (!subject) return subject.failure();
-      if (auto sound = arrange(subject->spec.monitors, asked->wanted, patch); !sound) return sound;
-      auto& expected = who.terms.expected_revisions;
-      const bool is_expected =
-          !expected || std::ranges::find(*expected, subject->revision) != expected->end();
-      if (is_bound && is_expected) expected = {subject->revision};
-    }
-    const bool may_repeat = is_bound && !asked->who.terms.expected_revisions;
-    services.proposer.propose(
-        who, update_status_page{asked->id, std::move(patch)},
-        [this, asked, may_repeat](const command_result& outcome) {
-          if (!may_repeat || !failed_with(outcome, "if_match_failed")) {
-            return finish(*asked, outcome);
-          }
-          if (++asked->tries < tries_max) return propose_again(asked);
-          asked->answer(error(errc::unavailable, "superseded",
-                              "the status page was changed meanwhile, send it again"));
-        });
-    return {};
-  }
-
-  /// Away from the thread that made the last callback, which must not read.
-  void propose_again(const shared_change& asked) {
-    services.long_reads.submit_next(asked->who.account, [this, asked](const result<void>& turn) {
-      if (!turn) return asked->answer(turn.failure());
-      propose(asked);
-    });
-  }
-
-  static void finish(change& asked, const command_result& outcome) {
-    if (!outcome) return asked.answer(outcome.failure());
-    asked.answer(decode<status_page>(*outcome));
-  }
-
-  const cluster::heartbeat_readers& heartbeats;
 };
 
 control_status_page_gateway::control_status_page_gateway(
     const gateway_services& shared, const cluster::heartbeat_readers& heartbeats)
-    : state_(std::make_unique<state>(shared, heartbeats)) {}
-
-control_status_page_gateway::~control_status_page_gateway() = default;
+    : services_(shared), heartbeats_(heartbeats) {}
 
 void control_status_page_gateway::list(const caller& who, const status_page_query& query,
                                        reply<status_page_list> answer) {
-  const auto& services = state_->services;
-  if (services.is_stopping) return answer(refused_stopping());
+  if (services_.is_stopping) return answer(refused_stopping());
   if (auto sound = check_page(query.limit, status_page_list_limit_max, query.offset); !sound) {
     return answer(sound.failure());
   }
-  if (query.offset <= short_walk_rows_max) return answer(state_->page(who.account, query));
-  read_later(services, who.account, std::move(answer),
-             [this, account = who.account, query] { return state_->page(account, query); });
+  if (query.offset <= short_walk_rows_max) return answer(page(who.account, query));
+  read_later(services_, who.account, std::move(answer),
+             [this, account = who.account, query] { return page(account, query); });
 }
 
 void control_status_page_gateway::show(const caller& who, const status_page_id& id,
                                        reply<status_page_details> answer) {
-  if (state_->services.is_stopping) return answer(refused_stopping());
-  state_->show(who, id, std::move(answer));
+  if (services_.is_stopping) return answer(refused_stopping());
+  auto found = existing(who, id);
+  if (!found) return answer(found.failure());
+  auto monitors = monitors_of(services_.control.view(), *found);
+  if (!monitors) return answer(monitors.failure());
+  add_latest(heartbeats_, *std::move(monitors),
+             [page = *std::move(found),
+              answer = std::move(answer)](result<std::vector<monitor_overview>> shown) {
+               if (!shown) return answer(shown.failure());
+               answer(status_page_details{page, *std::move(shown)});
+             });
 }
 
 void control_status_page_gateway::create(const caller& who, status_page_changes wanted,
                                          reply<status_page> answer) {
-  if (state_->services.is_stopping) return answer(refused_stopping());
-  state_->begin(who, {}, std::move(wanted), std::move(answer));
+  if (services_.is_stopping) return answer(refused_stopping());
+  begin(who, {}, std::move(wanted), std::move(answer));
 }
 
 void control_status_page_gateway::update(const caller& who, const status_page_id& id,
                                          status_page_changes wanted, reply<status_page> answer) {
-  if (state_->services.is_stopping) return answer(refused_stopping());
-  state_->begin(who, id, std::move(wanted), std::move(answer));
+  if (services_.is_stopping) return answer(refused_stopping());
+  begin(who, id, std::move(wanted), std::move(answer));
 }
 
 void control_status_page_gateway::remove(const caller& who, const status_page_id& id,
                                          reply<void> answer) {
-  const auto& services = state_->services;
-  if (services.is_stopping) return answer(refused_stopping());
+  if (services_.is_stopping) return answer(refused_stopping());
   if (auto allowed = require_role(who, role::editor); !allowed) return answer(allowed.failure());
-  if (const auto subject = state_->existing(who, id); !subject) return answer(subject.failure());
-  services.proposer.propose(who, delete_status_page{id}, told_to(std::move(answer)));
+  if (const auto subject = existing(who, id); !subject) return answer(subject.failure());
+  services_.proposer.propose(who, delete_status_page{id}, told_to(std::move(answer)));
+}
+
+result<status_page_list> control_status_page_gateway::page(const account_id& account,
+                                                           const status_page_query& query) const {
+  auto found =
+      list_status_pages(services_.control.view(), account, {query.limit, query.offset}, query.name);
+  if (!found) return found.failure();
+  return status_page_list{std::move(found->pages), found->total};
+}
+
+result<status_page> control_status_page_gateway::existing(const caller& who,
+                                                          const status_page_id& id) const {
+  return owned(find_status_page(services_.control.view(), id), who, "status page", id);
+}
+
+/// What can be refused without a hash is refused on the caller's thread.
+void control_status_page_gateway::begin(const caller& who, const status_page_id& id,
+                                        status_page_changes wanted, reply<status_page> answer) {
+  const shared_change asked(new change{who, id, std::move(wanted), std::move(answer)});
+  if (auto ready = prepare(*asked); !ready) return asked->answer(ready.failure());
+  if (!asked->has_new_password()) return propose(asked);
+  services_.passwords.submit(who.account, [this, asked](const result<void>& turn) {
+    if (!turn) return asked->answer(turn.failure());
+    auto hash = hash_password(*asked->wanted.password);
+    if (!hash) return asked->answer(hash.failure());
+    asked->wanted.patch[&status_page_spec::password_hash] = *std::move(hash);
+    propose(asked);
+  });
+}
+
+/// Checks what is asked for, and reads the logo.
+result<void> control_status_page_gateway::prepare(change& asked) const {
+  if (auto allowed = require_role(asked.who, role::editor); !allowed) return allowed;
+  status_page_spec present;
+  if (!asked.id.is_nil()) {
+    auto subject = existing(asked.who, asked.id);
+    if (!subject) return subject.failure();
+    present = std::move(subject->spec);
+  }
+  auto& patch = asked.wanted.patch;
+  if (auto read = read_logo(asked.wanted); !read) return read;
+  const auto* zone = patch.find(&status_page_spec::time_zone);
+  if (zone != nullptr && !is_time_zone(*zone)) {
+    return invalid_field("time_zone", "is \"" + *zone +
+                                          "\", allowed are the names of the IANA database, such "
+                                          "as Europe/Paris");
+  }
+  if (asked.has_new_password()) {
+    if (auto sound = validate_password(*asked.wanted.password); !sound) return sound;
+  } else if (asked.wanted.password) {
+    patch[&status_page_spec::password_hash] = "";
+  }
+  auto merged = patch;
+  if (auto sound = arrange(present.monitors, asked.wanted, merged); !sound) return sound;
+  auto spec = merged.applied_to(std::move(present));
+  if (asked.id.is_nil() && !patch.find(&status_page_spec::slug)) spec.slug = slug_from(spec.name);
+  return validate(spec);
+}
+
+/// `base`, or that with a number that no page has yet. Small ones are tried first; then any, so
+/// that many pages of one name cost no long search.
+result<std::string> control_status_page_gateway::free_slug(const std::string& base) const {
+  const auto now = services_.control.view();
+  for (uint32_t attempt = 1; attempt <= tries_max; ++attempt) {
+    uint32_t number = attempt;
+    if (attempt > small_numbers_max) {
+      services_.random.fill({reinterpret_cast<uint8_t*>(&number), sizeof number});
+      number = small_numbers_max + 1 + number % 1'000'000;
+    }
+    const auto ending = number == 1 ? std::string() : '-' + std::to_string(number);
+    auto slug = base.substr(0, slug_bytes_max - ending.size()) + ending;
+    const auto taken = find_status_page_by_slug(now, slug);
+    if (!taken) return taken.failure();
+    if (!*taken) return slug;
+  }
+  return error(errc::already_exists, "slug_taken",
+               "the slug " + base + " is another status page's, with all numbers tried")
+      .at("slug");
+}
+
+void control_status_page_gateway::propose(const shared_change& asked) {
+  auto done = asked->id.is_nil() ? propose_creation(asked) : propose_update(asked);
+  if (!done) asked->answer(done.failure());
+}
+
+result<void> control_status_page_gateway::propose_creation(const shared_change& asked) {
+  auto patch = asked->wanted.patch;
+  if (auto sound = arrange({}, asked->wanted, patch); !sound) return sound;
+  auto spec = patch.applied_to({});
+  const bool is_chosen = patch.find(&status_page_spec::slug) != nullptr;
+  if (!is_chosen) {
+    auto slug = free_slug(slug_from(spec.name));
+    if (!slug) return slug.failure();
+    spec.slug = *std::move(slug);
+  }
+  create_status_page body{services_.proposer.make_id<status_page_id>(), asked->who.account,
+                          std::move(spec)};
+  services_.proposer.propose(
+      asked->who, std::move(body), [this, asked, is_chosen](const command_result& outcome) {
+        if (!is_chosen && failed_with(outcome, "slug_taken") && ++asked->tries < tries_max) {
+          return propose_again(asked);
+        }
+        finish(*asked, outcome);
+      });
+  return {};
+}
+
+result<void> control_status_page_gateway::propose_update(const shared_change& asked) {
+  auto patch = asked->wanted.patch;
+  auto who = asked->who;
+  // What a half of an arrangement is put together with must still be there when it is applied.
+  const bool is_bound = builds_on_present(asked->wanted);
+  if (is_bound || asked->wanted.monitors) {
+    const auto subject = existing(who, asked->id);
+    if (!subject) return subject.failure();
+    if (auto sound = arrange(subject->spec.monitors, asked->wanted, patch); !sound) return sound;
+    auto& expected = who.terms.expected_revisions;
+    const bool is_expected =
+        !expected || std::ranges::find(*expected, subject->revision) != expected->end();
+    if (is_bound && is_expected) expected = {subject->revision};
+  }
+  const bool may_repeat = is_bound && !asked->who.terms.expected_revisions;
+  services_.proposer.propose(
+      who, update_status_page{asked->id, std::move(patch)},
+      [this, asked, may_repeat](const command_result& outcome) {
+        if (!may_repeat || !failed_with(outcome, "if_match_failed")) {
+          return finish(*asked, outcome);
+        }
+        if (++asked->tries < tries_max) return propose_again(asked);
+        asked->answer(error(errc::unavailable, "superseded",
+                            "the status page was changed meanwhile, send it again"));
+      });
+  return {};
+}
+
+/// Away from the thread that made the last callback, which must not read.
+void control_status_page_gateway::propose_again(const shared_change& asked) {
+  services_.long_reads.submit_next(asked->who.account, [this, asked](const result<void>& turn) {
+    if (!turn) return asked->answer(turn.failure());
+    propose(asked);
+  });
+}
+
+void control_status_page_gateway::finish(change& asked, const command_result& outcome) {
+  if (!outcome) return asked.answer(outcome.failure());
+  asked.answer(decode<status_page>(*outcome));
 }
 
 }  // namespace statushive

@@ -20,7 +20,6 @@ class control_status_page_gateway final : public status_page_gateway {
   /// `heartbeats` must outlive the object.
   control_status_page_gateway(const gateway_services& shared,
                               const cluster::heartbeat_readers& heartbeats);
-  ~control_status_page_gateway() override;
 
   void list(const caller& who, const status_page_query& query,
             reply<status_page_list> answer) override;
@@ -32,8 +31,24 @@ class control_status_page_gateway final : public status_page_gateway {
   void remove(const caller& who, const status_page_id& id, reply<void> answer) override;
 
  private:
-  class state;
-  std::unique_ptr<state> state_;
+  struct change;
+  using shared_change = std::shared_ptr<change>;
+
+  [[nodiscard]] result<status_page_list> page(const account_id& account,
+                                              const status_page_query& query) const;
+  [[nodiscard]] result<status_page> existing(const caller& who, const status_page_id& id) const;
+  void begin(const caller& who, const status_page_id& id, status_page_changes wanted,
+             reply<status_page> answer);
+  [[nodiscard]] result<void> prepare(change& asked) const;
+  [[nodiscard]] result<std::string> free_slug(const std::string& base) const;
+  void propose(const shared_change& asked);
+  [[nodiscard]] result<void> propose_creation(const shared_change& asked);
+  [[nodiscard]] result<void> propose_update(const shared_change& asked);
+  void propose_again(const shared_change& asked);
+  static void finish(change& asked, const command_result& outcome);
+
+  const gateway_services services_;
+  const cluster::heartbeat_readers& heartbeats_;
 };
 
 }  // namespace statushive

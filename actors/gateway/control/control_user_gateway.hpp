@@ -1,7 +1,5 @@
 #pragma once
 
-#include <memory>
-
 #include "actors/gateway/control/gateway_services.hpp"
 #include "actors/gateway/user_gateway.hpp"
 
@@ -15,7 +13,6 @@ namespace statushive {
 class control_user_gateway final : public user_gateway {
  public:
   explicit control_user_gateway(const gateway_services& shared);
-  ~control_user_gateway() override;
 
   void list(const caller& who, const user_query& query, reply<user_list> answer) override;
   void show(const caller& who, const user_id& id, reply<profile> answer) override;
@@ -25,8 +22,24 @@ class control_user_gateway final : public user_gateway {
   void remove(const caller& who, const user_id& id, reply<void> answer) override;
 
  private:
-  class state;
-  std::unique_ptr<state> state_;
+  struct creation;
+  struct change;
+
+  [[nodiscard]] result<profile> existing(const caller& who, const user_id& id) const;
+  void begin(const caller& who, const user_draft& draft, reply<profile> answer);
+  void begin(const caller& who, const user_id& id, const user_changes& changes,
+             reply<profile> answer);
+  [[nodiscard]] result<user_list> page(const user_query& query) const;
+  [[nodiscard]] result<void> check_draft(const caller& who, const user_draft& draft,
+                                         const std::string& email) const;
+  [[nodiscard]] result<void> check_changes(const caller& who, const user_id& id,
+                                           const user_changes& changes,
+                                           const user_patch& patch) const;
+  [[nodiscard]] result<std::optional<plan>> plan_for(const user_draft& draft) const;
+  void propose(creation& asked) const;
+  void propose(change& asked) const;
+
+  const gateway_services services_;
 };
 
 }  // namespace statushive
