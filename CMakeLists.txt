@@ -24,7 +24,17 @@ add_subdirectory(cluster)
 add_subdirectory(actors)
 add_subdirectory(rest)
 
+if(STATUSHIVE_SANITIZE)
+  # These go through each byte and each heartbeat: optimising them saves the tests more time than it takes.
+  foreach(target proto_vocabulary proto_fields storage_database storage_encoding storage_heartbeat)
+    target_compile_options(${target} PRIVATE -O1)
+    set_target_properties(${target} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
+  endforeach()
+endif()
+
 if(STATUSHIVE_TESTS)
   enable_testing()
   add_subdirectory(tests)
 endif()
+
+statushive_precompile_below(${CMAKE_SOURCE_DIR})

@@ -38,3 +38,31 @@ target_compile_options(statushive_warnings INTERFACE -Wall -Wextra -Wpedantic -W
                        # when its header is precompiled.
                        "$<$<AND:$<COMPILE_LANG_AND_ID:CXX,Clang>,$<BOOL:$<TARGET_PROPERTY:PRECOMPILE_HEADERS_REUSE_FROM>>>:-Wno-deprecated-declarations>"
                        $<$<BOOL:${STATUSHIVE_WERROR}>:-Werror>)
+
+# The standard headers that nearly every source reads, precompiled once: half of what a small source costs.
+set(STATUSHIVE_STANDARD_HEADERS
+    <algorithm> <array> <atomic> <chrono> <condition_variable> <deque> <filesystem> <functional> <future> <map> <memory>
+    <mutex> <optional> <random> <set> <span> <sstream> <string> <thread> <unordered_map> <variant> <vector>)
+file(CONFIGURE OUTPUT standard_headers.cpp CONTENT "")
+add_library(standard_headers STATIC ${CMAKE_BINARY_DIR}/standard_headers.cpp)
+target_link_libraries(standard_headers PRIVATE statushive_flags)
+target_precompile_headers(standard_headers PRIVATE ${STATUSHIVE_STANDARD_HEADERS})
+
+# Gives them to each library in and below the folder that precompiles nothing else. Not where sources are compiled one by one,
+# which is to prove that each includes what it needs.
+function(statushive_precompile_below folder)
+  get_directory_property(targets DIRECTORY ${folder} BUILDSYSTEM_TARGETS)
+  foreach(target IN LISTS targets)
+    get_target_property(type ${target} TYPE)
+    get_target_property(own ${target} PRECOMPILE_HEADERS)
+    get_target_property(borrowed ${target} PRECOMPILE_HEADERS_REUSE_FROM)
+    get_target_property(is_off ${target} DISABLE_PRECOMPILE_HEADERS)
+    if(STATUSHIVE_UNITY AND type STREQUAL STATIC_LIBRARY AND NOT own AND NOT borrowed AND NOT is_off)
+      target_precompile_headers(${target} REUSE_FROM standard_headers)
+    endif()
+  endforeach()
+  get_directory_property(folders DIRECTORY ${folder} SUBDIRECTORIES)
+  foreach(inner IN LISTS folders)
+    statushive_precompile_below(${inner})
+  endforeach()
+endfunction()

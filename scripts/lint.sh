@@ -7,16 +7,21 @@ if ! git cat-file -e "$since^{commit}" 2>/dev/null; then
   echo "lint: this clone does not have commit $since, so nothing is known to be new"
   exit 0
 fi
-mapfile -t files < <({
-  git diff --name-only --diff-filter=A --find-renames=40% -l9999 "$since" -- '*.cpp' '*.hpp'
-  git ls-files --others --exclude-standard -- '*.cpp' '*.hpp'
-} | sort -u)
+# Moves are followed from commit to commit: a file may have changed beyond recognition since.
+is_new() {
+  ! git cat-file -e "HEAD:$1" 2>/dev/null || [ -n "$(git log --follow --format=%h --diff-filter=AC "$since.." -- "$1")" ]
+}
+files=()
+while read -r file; do
+  if is_new "$file"; then files+=("$file"); fi
+done < <(git diff --name-only --diff-filter=A --find-renames=40% -l9999 "$since" -- '*.cpp' '*.hpp'
+         git ls-files --others --exclude-standard -- '*.cpp' '*.hpp')
 [ ${#files[@]} -gt 0 ] || { echo "lint: no file is new"; exit 0; }
 echo "lint: ${#files[@]} new files"
 code=0
 clang-format --dry-run -Werror "${files[@]}" || code=1
 
-# clang reads neither GCC's precompiled headers nor several sources as one: a build folder of its own, in which only
+# clang-tidy wants each source by itself and no precompiled header: a build folder of its own, in which only
 # generated headers are made.
 build=build/lint
 cmake --preset work -B "$build" -DSTATUSHIVE_UNITY=OFF -DSTATUSHIVE_BENCH=ON -DSTATUSHIVE_WERROR=OFF -DCCACHE_PROGRAM= \

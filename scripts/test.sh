@@ -13,7 +13,7 @@ part() {
   echo "== $name"
   "$@" || code=$?
   took+=("$(printf '%5d s  %s' $((SECONDS - start)) "$name")")
-  [ "$code" = 0 ] || exit "$code"
+  return "$code"
 }
 
 install() {
@@ -23,6 +23,23 @@ install() {
 part "packages" install
 part "configuring" cmake --preset dev
 part "building with ASan and UBSan" cmake --build --preset dev
-part "layers" cmake --build --preset dev --target layer_checks all_verify_interface_header_sets
-part "lint" scripts/lint.sh
-part "tests" ctest --preset dev -j "$(nproc)" "$@"
+
+# With the time that tests leave while they wait, and never theirs.
+chrt --idle 0 sh -c 'cmake --build --preset dev --target layer_checks all_verify_interface_header_sets &&
+                     scripts/lint.sh' >build/dev/layers-and-lint.log 2>&1 &
+beside=$!
+layers_and_lint() {
+  local code=0
+  wait "$beside" || code=$?
+  grep -v '^\[' build/dev/layers-and-lint.log || true
+  return "$code"
+}
+
+# Where the system allows it, in a network of their own: examples in the documents name real sites.
+offline() {
+  if unshare --net true 2>/dev/null; then unshare --net sh -c 'ip link set lo up && exec "$@"' - "$@"; else "$@"; fi
+}
+failed=0
+part "tests" offline ctest --preset dev -j $((2 * $(nproc))) "$@" || failed=$?
+part "the rest of layers and lint" layers_and_lint
+exit "$failed"

@@ -1,7 +1,6 @@
-# Generated code: its include root is private to proto_model, so protobuf types stay behind the codecs.
-add_library(proto_wire STATIC account.proto user.proto heartbeat.proto monitor.proto cluster.proto command.proto
-                              event.proto transition.proto incident.proto status_page.proto
-                              reading.proto)
+# The records as protoc makes them, for the tests that hold the rows against the .proto files.
+add_library(proto_wire STATIC EXCLUDE_FROM_ALL account.proto user.proto heartbeat.proto monitor.proto cluster.proto
+                              command.proto event.proto transition.proto incident.proto status_page.proto)
 protobuf_generate(TARGET proto_wire LANGUAGE cpp PROTOC_OUT_DIR ${CMAKE_CURRENT_BINARY_DIR})
 target_include_directories(proto_wire SYSTEM PUBLIC ${CMAKE_CURRENT_BINARY_DIR})
 target_link_libraries(proto_wire PUBLIC protobuf::libprotobuf statushive_flags)
@@ -19,3 +18,4 @@ statushive_protocol(check)
 statushive_protocol(link)
 statushive_protocol(control)
 statushive_protocol(join)
+statushive_protocol(reading)

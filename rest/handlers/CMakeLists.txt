@@ -13,3 +13,4 @@ statushive_library(
 target_compile_definitions(rest_handlers PRIVATE STATUSHIVE_VERSION="${PROJECT_VERSION}")
 # Files of one shape: what a resource has is called the same in each of them.
 set_target_properties(rest_handlers PROPERTIES UNITY_BUILD OFF)
+target_precompile_headers(rest_handlers PRIVATE <rest/handlers/api.hpp> <rest/handlers/conventions/route_parts.hpp>)

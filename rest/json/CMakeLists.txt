@@ -16,3 +16,4 @@ statushive_library(
   PUBLIC proto_fields proto_model actors_gateway rest_http)
 # Files of one shape: what a resource has is called the same in each of them.
 set_target_properties(rest_json PROPERTIES UNITY_BUILD OFF)
+target_precompile_headers(rest_json PRIVATE <actors/gateway/monitor_gateway.hpp> <proto/fields/answer_field.hpp>)

@@ -9,3 +9,6 @@ statushive_tests(
   TIMEOUT 1800)
 # The longest of all tests begins first.
 set_tests_properties(sim/heartbeat_store PROPERTIES COST 1000)
+# Noting where each block was allocated costs a seventh of their time; the replay of a seed tells it.
+get_directory_property(simulations TESTS)
+set_property(TEST ${simulations} APPEND PROPERTY ENVIRONMENT ASAN_OPTIONS=malloc_context_size=2)
