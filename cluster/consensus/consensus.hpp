@@ -107,6 +107,7 @@ struct consensus_status {
   bool is_changing_members = false;
   /// When this node last heard of a leader; now, if it leads with a majority. Nothing if never.
   std::optional<steady_time> leader_heard;
+  std::chrono::nanoseconds suspended_before{};  ///< time_suspended() at that moment.
   static const figure_rows<consensus_status> figures;
 };
 

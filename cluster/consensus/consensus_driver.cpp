@@ -9,6 +9,7 @@
 #include "cluster/consensus/read_rounds.hpp"
 #include "cluster/consensus/snapshot_receiver.hpp"
 #include "cluster/consensus/snapshot_sender.hpp"
+#include "cluster/consensus/staleness.hpp"
 
 namespace statushive::cluster {
 namespace {
@@ -495,6 +496,8 @@ void consensus_driver::publish_status() {
   status.is_changing_members = members.is_changing();
   status.leader_heard = core.leader_heard();
   const std::lock_guard lock(status_mutex_);
+  status.suspended_before =
+      status.leader_heard == status_.leader_heard ? status_.suspended_before : time_suspended();
   status_ = std::move(status);
 }
 

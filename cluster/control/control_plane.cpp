@@ -4,6 +4,7 @@
 #include <future>
 #include <utility>
 
+#include "cluster/consensus/staleness.hpp"
 #include "cluster/control/command_check.hpp"
 #include "cluster/control/control_machine.hpp"
 #include "cluster/control/leader_access.hpp"
@@ -64,11 +65,7 @@ class local_control_plane final : public control_plane {
   }
 
   std::optional<milliseconds> staleness() const override {
-    const auto now = consensus_->status();
-    if (now.role == consensus_role::leader) return milliseconds(0);
-    if (!now.leader_heard) return {};
-    const auto age = clock_.steady_now() - *now.leader_heard;
-    return std::max(milliseconds(0), std::chrono::ceil<milliseconds>(age));
+    return staleness_of(consensus_->status(), clock_.steady_now(), time_suspended());
   }
 
   void change_member(node_id whom, member_change how, change_done answer) override {

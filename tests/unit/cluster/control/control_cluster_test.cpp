@@ -7,6 +7,7 @@
 
 #include <boost/test/unit_test.hpp>
 
+#include "cluster/consensus/staleness.hpp"
 #include "storage/store/monitors/monitor_store.hpp"
 #include "tests/support/cluster/control_nodes.hpp"
 #include "tests/support/eventually.hpp"
@@ -126,6 +127,16 @@ BOOST_AUTO_TEST_CASE(a_client_that_goes_to_another_node_finds_what_it_saw) {
   BOOST_TEST((a.plane->staleness() == milliseconds(0)));
   BOOST_REQUIRE(c.plane->staleness().has_value());
   BOOST_TEST(c.plane->staleness()->count() < 5000);
+}
+
+BOOST_AUTO_TEST_CASE(a_node_whose_machine_was_suspended_is_behind_by_that_time) {
+  form();
+  constexpr std::chrono::hours nap{1};
+  for (auto* node : {&a, &c}) {
+    const auto behind = cluster::staleness_of(node->plane->status(), node->clock.steady_now(),
+                                              cluster::time_suspended() + nap);
+    BOOST_TEST(std::chrono::round<std::chrono::minutes>(behind.value()).count() == 60);
+  }
 }
 
 BOOST_AUTO_TEST_CASE(changes_survive_lost_connections_and_a_lost_leader_and_happen_once) {
