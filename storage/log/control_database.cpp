@@ -32,7 +32,8 @@ rocksdb::DBOptions database_options(const environment& env,
   // Else acknowledged writes would wait in the process's memory and go with it.
   options.manual_wal_flush = false;
   options.max_total_wal_size = settings.write_ahead_log_bytes_max;
-  // A write that failed once must not succeed behind the caller's back: the node ends.
+  // A write that failed once must not succeed behind the caller's back: the node ends. That,
+  // not this option, covers a full disk, after which RocksDB 7.8 goes on by itself.
   options.max_bgerror_resume_count = 0;
   options.max_background_jobs = 2;
   options.max_open_files = -1;
