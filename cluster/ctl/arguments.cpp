@@ -57,7 +57,7 @@ std::shared_ptr<std::string> add_id(CLI::App& to, const std::string& description
 
 std::shared_ptr<std::vector<std::string>> add_ids(CLI::App& to, const std::string& description) {
   auto ids = std::make_shared<std::vector<std::string>>();
-  to.add_option("ID", *ids, description)->required()->check(is_given)->allow_extra_args(false);
+  to.add_option("ID", *ids, description)->required()->check(is_given);
   return ids;
 }
 

@@ -11,7 +11,7 @@
 #include "cluster/ctl/completion.hpp"
 #include "cluster/ctl/help.hpp"
 #include "cluster/ctl/noun.hpp"
-#include "cluster/ctl/resource_names.hpp"
+#include "cluster/ctl/nouns/resource_names.hpp"
 #include "proto/vocabulary/network.hpp"
 #include "proto/vocabulary/text.hpp"
 
@@ -19,13 +19,11 @@ namespace statushive::ctl {
 namespace {
 
 /// Every noun of the program.
-constexpr std::array nouns = {add_login,       add_logout,   add_token,
-                              add_cluster,     add_member,   add_shard,
-                              add_monitor,     add_incident, add_owned_nouns,
-                              add_status_page, add_user,     add_key,
-                              add_settings,    add_event,    add_audit,
-                              add_storage,     add_compact,  add_backup,
-                              add_doctor};
+constexpr std::array nouns = {add_login,       add_logout,      add_token,   add_cluster,
+                              add_member,      add_shard,       add_monitor, add_incident,
+                              add_owned_nouns, add_status_page, add_user,    add_key,
+                              add_settings,    add_event,       add_audit,   add_storage,
+                              add_compact,     add_backup,      add_doctor};
 
 constexpr const char* footer = R"(A noun's commands: statushivectl NOUN --help
 
@@ -72,6 +70,19 @@ std::string understood(const CLI::App& app) {
     text += ' ' + at->get_name();
   }
   return text;
+}
+
+/// Where a verb takes several IDs, CLI11 reads the name `[a,b]` as two (Option::_add_result),
+/// unless a space follows it, which does not count there.
+void parse_arguments(CLI::App& app, const std::vector<std::string>& arguments) {
+  std::vector<std::string> reversed(arguments.rbegin(), arguments.rend());  // As it wants them.
+  app.parse(std::vector(reversed));
+  const auto* const ids = innermost(app).get_option_no_throw("ID");
+  if (ids == nullptr || !ids->get_allow_extra_args()) return;
+  for (auto& one : reversed) {
+    if (one.starts_with('[') && one.ends_with(']')) one += ' ';
+  }
+  app.parse(reversed);
 }
 
 /// What is wrong with the arguments. The parser does not say which nouns or verbs there are.
@@ -214,10 +225,8 @@ exit_code run(const std::vector<std::string>& arguments, console& io, http_clien
                   error(errc::invalid_argument, "usage", "'" + one + "' is not UTF-8")
                       .hinting("set the terminal to UTF-8, or write it without accents"));
   }
-  auto reversed = arguments;
-  std::reverse(reversed.begin(), reversed.end());  // As the parser wants them.
   try {
-    app.parse(std::move(reversed));
+    parse_arguments(app, arguments);
   } catch (const CLI::CallForHelp&) {
     return print(io, understood(app), app.help());
   } catch (const CLI::CallForVersion& version) {

@@ -85,8 +85,8 @@ result<milliseconds> parse_duration(std::string_view typed) {
     if (name.empty() && number.size() == text.size()) name = "s";
     const auto* unit =
         std::ranges::find_if(units, [&](const auto& one) { return is_called(one, name); });
-    if (is_called(week, name)) unit = &week;
-    if (unit == units.end() || unit->length >= before || number.empty()) return no_duration(text);
+    if (unit == units.end()) unit = is_called(week, name) ? &week : nullptr;
+    if (unit == nullptr || unit->length >= before || number.empty()) return no_duration(text);
     const auto part = times(number, unit->length);
     if (!part) return no_duration(text);
     total += *part;

@@ -147,7 +147,9 @@ class curl_client final : public http_client {
     const auto code = curl_easy_perform(curl_.get());
     if (code != CURLE_OK) return failure(under_way, code);
     const auto status = under_way.status();
-    if (under_way.is_sunk() && !has_marked_end(curl_.get(), status)) {
+    // libcurl 7.88 takes a head that breaks off for an answer without a body.
+    const bool is_doubtful = under_way.is_sunk() || under_way.body.empty();
+    if (is_doubtful && !has_marked_end(curl_.get(), status)) {
       return broken(request, "whether it brought the whole answer cannot be told");
     }
     curl_off_t wait = 0;

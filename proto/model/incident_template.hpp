@@ -8,7 +8,6 @@
 
 namespace statushive {
 
-
 /// The words of an incident, written before it happens.
 struct incident_template_spec {
   std::string name;

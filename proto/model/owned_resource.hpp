@@ -24,6 +24,9 @@ struct owned_kind {
   std::string_view many;        ///< With a list of them: `incident_templates`.
   std::string_view full;        ///< Why an account gets no more: `too_many_incident_templates`.
   uint32_t per_account_max = 0;
+  std::string_view example;  ///< A body that creates one, and changes one.
+  std::string_view columns;  ///< The fields of statushivectl's list, with spaces between them.
+  std::string_view effect;   ///< What it says after a change, before the last of those.
 
   translation group;  ///< As headings of the documents.
   translation lists;

@@ -36,13 +36,13 @@ json::array listed(std::string_view text) {
 std::string unescaped(std::string_view text) {
   constexpr std::string_view letters = "rnt\\";
   constexpr std::string_view meant = "\r\n\t\\";
-  std::string plain;
+  std::string bytes;
   while (!text.empty()) {
     const auto which = text.size() > 1 && text[0] == '\\' ? letters.find(text[1]) : letters.npos;
-    plain += which == letters.npos ? text[0] : meant[which];
+    bytes += which == letters.npos ? text[0] : meant[which];
     text.remove_prefix(which == letters.npos ? 1 : 2);
   }
-  return plain;
+  return bytes;
 }
 
 json::value typed_value(const field& about, const std::string& text) {
@@ -68,7 +68,7 @@ std::vector<const field*> named_fields(const record& of, std::span<const std::st
 }
 
 std::shared_ptr<json::object> add_fields(CLI::App& to, const std::vector<const field*>& fields,
-                                         body_purpose purpose) {
+                                         body_purpose purpose, choice_judge judge) {
   auto body = std::make_shared<json::object>();
   for (const auto* about : fields) {
     if (!is_settable(*about, purpose)) continue;
@@ -82,10 +82,16 @@ std::shared_ptr<json::object> add_fields(CLI::App& to, const std::vector<const f
         meaning_of(about->meaning) +
             (about->form == text_form::exact ? R"(; knows \r \n \t \\)" : ""));
     option->required(is_argument)->type_name(about->type == field_type::list ? "TEXT,..." : "TEXT");
-    if (about->type == field_type::integer) option->type_name("NUMBER")->check(CLI::Number);
+    if (about->type == field_type::integer)
+      option->type_name("NUMBER")->check(CLI::Number.description(""));
     if (about->type == field_type::boolean) expect_one_of(*option, {"true", "false"});
-    if (about->type == field_type::choice) {
-      expect_one_of(*option, {about->choices.begin(), about->choices.end()});
+    if (about->type != field_type::choice) continue;
+    const std::vector<std::string> choices(about->choices.begin(), about->choices.end());
+    if (judge == choice_judge::command_line) {
+      expect_one_of(*option, choices);
+    } else {
+      option->type_name(header_of(*about))
+          ->description(option->get_description() + ": " + joined(choices));
     }
   }
   return body;

@@ -18,10 +18,14 @@ namespace statushive::ctl {
 [[nodiscard]] std::vector<const field*> named_fields(const record& of,
                                                      std::span<const std::string_view> but = {});
 
+/// Who refuses a value that is none of a choice: a newer server may know more of them.
+enum class choice_judge : uint8_t { command_line, server };
+
 /// An option for each field that may be set; at a creation, what is required is an argument. What
 /// the command line gives is in the body once it is parsed; the server judges it.
 [[nodiscard]] std::shared_ptr<boost::json::object> add_fields(
-    CLI::App& to, const std::vector<const field*>& fields, body_purpose purpose);
+    CLI::App& to, const std::vector<const field*>& fields, body_purpose purpose,
+    choice_judge judge = choice_judge::command_line);
 
 /// `expected status`
 [[nodiscard]] std::string label_of(const field& about);

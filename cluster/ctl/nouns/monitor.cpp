@@ -220,7 +220,7 @@ void add_list(CLI::App& to, const choose_verb& choose) {
 
 /// What creation and change have in common.
 void add_check_options(CLI::App& to, monitor_arguments& into, body_purpose purpose) {
-  into.plain = add_fields(to, plain_fields(), purpose);
+  into.plain = add_fields(to, plain_fields(), purpose, choice_judge::server);
   expect_duration(
       *to.add_option("--interval", into.interval, "From check to check: 60, 60s, 4m10s"));
   expect_duration(

@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <memory>
+#include <sstream>
 
 #include <boost/json.hpp>
 #include <CLI/App.hpp>
@@ -33,15 +34,29 @@ struct owned_noun {
   }
 };
 
-/// Columns for what is short: texts of several lines are left to `show`.
-std::string render_list(const owned_noun& noun, const json::object& answer) {
+std::vector<const field*> columns_of(const owned_noun& noun) {
+  const auto all = named_fields(noun.fields);
   std::vector<const field*> columns;
-  std::vector<table::column> headers = {{"ID"}};
-  for (const auto& row : noun.fields.rows()) {
-    if (row.about.name.empty() || row.about.form == text_form::lines) continue;
-    columns.push_back(&row.about);
-    headers.push_back({header_of(row.about)});
+  std::istringstream names{std::string(noun.words.columns)};
+  for (std::string name; names >> name;) {
+    const auto found = std::ranges::find(all, name, &field::name);
+    assert(found != all.end());
+    columns.push_back(*found);
   }
+  return columns;
+}
+
+std::string render_standing(const owned_noun& noun, const json::object& answer) {
+  const auto last = shown_value(object_of(answer, noun.words.one), *columns_of(noun).back());
+  return noun.kind().named(answer) + ' ' + std::string(noun.words.effect) + " \"" +
+         printable(last) + "\"\n";
+}
+
+std::string render_list(const owned_noun& noun, const json::object& answer) {
+  const auto columns = columns_of(noun);
+  std::vector<table::column> headers = {{"ID"}};
+  for (const auto* column : columns)
+    headers.push_back({header_of(*column)});
   table listed(std::move(headers));
   for (const auto* one : objects_of(answer, noun.words.many)) {
     std::vector<std::string> cells = {text_of(*one, "id")};
@@ -72,9 +87,8 @@ void add_list(CLI::App& to, const choose_verb& choose, const owned_noun& noun) {
       const auto answer =
           with.api.call("GET", std::string(noun.words.collection) + '?' + page->query());
       if (!answer) return answer.failure();
-      return print_page(with, *answer, noun.words.many, [&](const json::object& shown) {
-        return render_list(noun, shown);
-      });
+      return print_page(with, *answer, noun.words.many,
+                        [&](const json::object& shown) { return render_list(noun, shown); });
     });
   });
 }
@@ -82,22 +96,25 @@ void add_list(CLI::App& to, const choose_verb& choose, const owned_noun& noun) {
 void add_noun_of(CLI::App& to, const choose_verb& choose, const owned_noun& noun) {
   const auto kind = noun.kind();
   const auto details = [noun](const json::object& answer) { return render_details(noun, answer); };
-  auto* added = to.add_subcommand(noun.command(), meaning_of(noun.words.group));
-  added->require_subcommand(1);
+  const auto standing = [noun](const json::object& answer) {
+    return render_standing(noun, answer);
+  };
+  auto* added = add_noun(to, noun.command(), meaning_of(noun.words.group),
+                         {"statushivectl " + noun.command() + " list"});
   add_list(*added, choose, noun);
   add_show(*added, choose, kind, meaning_of(noun.words.shows), details);
 
   auto* create = add_verb(*added, "create", meaning_of(noun.words.creates));
   const auto created = add_fields(*create, named_fields(noun.fields), body_purpose::creation);
   create->callback(
-      [=] { choose([=](context& with) { return create_one(with, kind, *created, details); }); });
+      [=] { choose([=](context& with) { return create_one(with, kind, *created, standing); }); });
 
   auto* update = add_verb(*added, "update", meaning_of(noun.words.updates),
                           "What is not given stays as it is.");
   const auto id = add_id(*update, "Which " + std::string(noun.words.noun));
   const auto changed = add_fields(*update, named_fields(noun.fields), body_purpose::change);
   update->callback([=] {
-    choose([=](context& with) { return update_one(with, kind, *id, *changed, details); });
+    choose([=](context& with) { return update_one(with, kind, *id, *changed, standing); });
   });
   add_delete(*added, choose, kind, meaning_of(noun.words.deletes));
 }
@@ -105,9 +122,7 @@ void add_noun_of(CLI::App& to, const choose_verb& choose, const owned_noun& noun
 }  // namespace
 
 void add_owned_nouns(CLI::App& to, const choose_verb& choose) {
-  owned_specs::each([&]<class Spec>() {
-    add_noun_of(to, choose, {Spec::kind(), Spec::rows()});
-  });
+  owned_specs::each([&]<class Spec>() { add_noun_of(to, choose, {Spec::kind(), Spec::rows()}); });
 }
 
 }  // namespace statushive::ctl

@@ -69,7 +69,7 @@ std::string form_of(setting_type type) {
     case setting_type::plan: return joined(plan_names());
     case setting_type::timing:
       return joined(names_of({timing_profile::standard, timing_profile::lan}));
-    case setting_type::list: return "a list such as A,B or '', or +C to add to it";
+    case setting_type::list: return "a list: A,B, '' or +C";
   }
   return {};
 }
@@ -103,7 +103,8 @@ result<json::value> parse_value(const setting& of, const std::string& typed) {
       }
       return json::value(text[0] - '0');
     case setting_type::yes_or_no:
-      if (const auto is_wanted = meant_value({.name = {}, .type = field_type::boolean}, json_value(text))) {
+      if (const auto is_wanted =
+              meant_value({.name = {}, .type = field_type::boolean}, json_value(text))) {
         return json::value(*is_wanted->boolean());
       }
       return wrong_value(of, text);
@@ -205,7 +206,7 @@ result<void> set_setting(context& with, const std::string& name, const std::stri
     const auto shown = now == nullptr ? std::string() : value_text(*now);
     return name + " is " + (shown.empty() ? "empty" : printable(shown)) + '\n';
   });
-  if (printed && name == "require_apikey" && yes_or_no(settings, "require_apikey") == "yes") {
+  if (printed && yes_or_no(body, "require_apikey") == "yes") {
     advise(with.io, "from now on statushivectl needs --anon-key or STATUSHIVE_ANON_KEY, too: " +
                         text_of(settings, "anon_key"));
   }
@@ -220,7 +221,7 @@ std::string settings_text() {
     text += "\n  " + std::string(one.name) + std::string(20 - one.name.size(), ' ') +
             std::string(one.meaning) + " (" + form_of(one.type) + ")";
   }
-  return text;
+  return text + "\n\nA + in front of a list adds it to the one that is there.";
 }
 
 void add_set(CLI::App& to, const choose_verb& choose) {

@@ -44,13 +44,15 @@ BOOST_AUTO_TEST_CASE(a_wrong_line_is_a_usage_error_that_says_where) {
   };
   check("",
         "error: statushivectl: nothing is given where one of these is needed: "
-        "login, logout, cluster, member, shard, monitor, incident, incident-template, status-page, "
+        "login, logout, token, cluster, member, shard, monitor, incident, incident-template, "
+        "status-page, "
         "user, "
         "key, settings, event, audit, storage, compact, backup, doctor, completion\nhint: "
         "statushivectl --help\n");
   check("node list",
         "error: statushivectl: 'node' is given where one of these is needed: "
-        "login, logout, cluster, member, shard, monitor, incident, incident-template, status-page, "
+        "login, logout, token, cluster, member, shard, monitor, incident, incident-template, "
+        "status-page, "
         "user, "
         "key, settings, event, audit, storage, compact, backup, doctor, completion\nhint: "
         "statushivectl --help\n");
@@ -246,10 +248,10 @@ BOOST_AUTO_TEST_CASE(a_monitor_is_created_with_what_was_said_and_no_more) {
           "--timeout 2500ms --expected-status 204 --retries 2 --retry-interval 20s "
           "--confirm 0 --incidents critical --tags shop,,eu --paused") == 0);
   BOOST_TEST(http.requests.back().body ==
-             R"({"name":"Shop","url":"https://example.com/","type":"http","method":"HEAD",)"
-             R"("interval_seconds":250,"timeout_ms":2500,"expected_status":204,"retries":2,)"
-             R"("retry_interval_seconds":20,"confirm":0,"opens_incidents":true,)"
-             R"("incident_severity":"critical","tags":["shop","eu"],"active":false})");
+             R"({"name":"Shop","type":"http","url":"https://example.com/","method":"HEAD",)"
+             R"("expected_status":204,"retries":2,"confirm":0,"tags":["shop","eu"],)"
+             R"("interval_seconds":250,"timeout_ms":2500,"retry_interval_seconds":20,)"
+             R"("opens_incidents":true,"incident_severity":"critical","active":false})");
 }
 
 BOOST_AUTO_TEST_CASE(a_monitor_is_deleted_only_on_purpose) {
@@ -267,7 +269,9 @@ BOOST_AUTO_TEST_CASE(a_monitor_is_deleted_only_on_purpose) {
   in.str("n\ny\n");
   answer(200, R"({"monitor":)" + std::string(monitor_json) + "}");
   BOOST_TEST(run("monitor delete m1") == 1);
-  BOOST_TEST(err.str().starts_with("delete monitor m1 \"Shop\" and all its heartbeats? [y/N] "));
+  BOOST_TEST(
+      err.str().starts_with("delete monitor 0190a5b2-0000-7000-8000-000000000001 \"Shop\" and all "
+                            "its heartbeats? [y/N] "));
   answer(200, R"({"monitor":)" + std::string(monitor_json) + "}");
   answer(200, R"({"deleted":true})");
   BOOST_TEST(run("monitor delete m1") == 0);

@@ -66,9 +66,13 @@ bool contains(const words& all, const std::string& one) {
 BOOST_FIXTURE_TEST_SUITE(ctl_completion, fixture)
 
 BOOST_AUTO_TEST_CASE(nouns_and_verbs_are_completed) {
-  expect({""}, {"login", "logout", "cluster", "member", "shard", "monitor", "incident",
-                "incident-template", "status-page", "user", "key", "settings", "event", "audit",
-                "storage", "compact", "backup", "doctor", "completion"});
+  expect({""}, {"login",       "logout",    "token",
+                "cluster",     "member",    "shard",
+                "monitor",     "incident",  "incident-template",
+                "status-page", "user",      "key",
+                "settings",    "event",     "audit",
+                "storage",     "compact",   "backup",
+                "doctor",      "completion"});
   expect({"m"}, {"member", "monitor"});
   expect({"user", ""}, {"list", "show", "create", "update", "delete", "password"});
   expect({"user", "p"}, {"password"});

@@ -201,7 +201,7 @@ BOOST_AUTO_TEST_CASE(a_certificate_that_is_not_trusted_is_named_and_can_be_trust
     const auto answer = ctl::make_http_client()->send({"GET", url, "secret", ""});
     return answer ? std::to_string(answer->status) : answer.failure().reason();
   };
-  const tests::tls_server server({.who = &own});
+  const tests::tls_server server({.who = &own, .chain = {}});
   ::unsetenv("SSL_CERT_FILE");
   const auto refused =
       ctl::make_http_client()->send({"POST", server.url("localhost"), "secret", "{}"});

@@ -133,8 +133,8 @@ BOOST_AUTO_TEST_CASE(templates_are_written_listed_and_changed) {
   BOOST_TEST(run_words({"incident-template", "create", "Payments", "Payments fail", "--severity",
                         "major"}) == 0);
   BOOST_TEST(latest_request() ==
-             R"(POST /api/incident-templates {"title":"Payments fail","severity":"major",)"
-             R"("name":"Payments"})");
+             R"(POST /api/incident-templates {"name":"Payments","title":"Payments fail",)"
+             R"("severity":"major"})");
   BOOST_TEST(out.str() == "incident template t1 \"Payments\" makes incidents \"Payments fail\"\n");
   answer(200, R"({"incident_templates":[{"id":"t1","name":"Payments","title":"Payments fail",
       "severity":"major","status":"investigating"}],"total":1})");

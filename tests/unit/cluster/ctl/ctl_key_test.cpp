@@ -78,15 +78,15 @@ BOOST_AUTO_TEST_CASE(a_key_may_expire_at_a_time_or_never) {
   answer(201, created(R"("shk_secret")", "null"));
   BOOST_TEST(run("key create --name ci --scope read --expires 2027-01-31T00:00:00+01:00") == 0);
   BOOST_TEST(latest_request() == R"(POST /api/api-keys {"name":"ci","scopes":["read"],)"
-                                 R"("expires_at":"2027-01-31T00:00:00+01:00"})");
+                                 R"("expires_at":"2027-01-30T23:00:00.000Z"})");
   BOOST_TEST(err.str().starts_with("API key k1 \"ci\" with scope read, write does not expire\n"));
-  for (const auto* wrong : {"soon", "2027-01-31", "30x", "2027-01-31 00:00:00Z", "1001d"}) {
+  for (const auto* wrong : {"soon", "2027-02-31", "30x", "01/02/2027", "1001d"}) {
     BOOST_TEST(
         run_words({"key", "create", "--name", "ci", "--scope", "read", "--expires", wrong}) == 2);
   }
   BOOST_TEST(err.str() ==
              "error: statushivectl key create: --expires: '1001d' is neither a length of time such "
-             "as 30d, up to 1000d, nor a time such as 2027-01-31T00:00:00.000Z\n"
+             "as 30d, up to 1000d, nor a time such as 2027-01-31 or 2027-01-31T00:00:00.000Z\n"
              "hint: statushivectl key create --help\n");
   BOOST_TEST(http.requests.size() == 1u);
 }

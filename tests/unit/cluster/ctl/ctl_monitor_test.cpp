@@ -61,7 +61,12 @@ BOOST_AUTO_TEST_CASE(a_monitor_is_changed_where_something_was_said) {
                  "--interval 60 --timeout 2500ms --expected-status 204") == 0);
   BOOST_TEST(latest_request() ==
              R"(PUT /api/monitors/m1 {"name":"Shop","url":"https://example.com/","method":"HEAD",)"
-             R"("interval_seconds":60,"timeout_ms":2500,"expected_status":204})");
+             R"("expected_status":204,"interval_seconds":60,"timeout_ms":2500})");
+  answer(200, monitor("m1", checked));
+  BOOST_TEST(run_words({"monitor", "update", "m1", "--send", R"(a\\n \d\r\n)", "--expect", "",
+                        "--tags", ""}) == 0);
+  BOOST_TEST(latest_request() ==
+             R"(PUT /api/monitors/m1 {"send":"a\\n \\d\r\n","expect":null,"tags":[]})");
   answer(200, monitor("m1", checked));
   BOOST_TEST(run("monitor update m1 --accepted-statuses 200-299,301") == 0);
   BOOST_TEST(latest_request() == R"(PUT /api/monitors/m1 {"accepted_statuses":"200-299,301"})");

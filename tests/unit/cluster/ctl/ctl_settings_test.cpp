@@ -77,6 +77,7 @@ BOOST_AUTO_TEST_CASE(a_plus_adds_to_a_list_what_it_lacks) {
 }
 
 BOOST_AUTO_TEST_CASE(a_list_that_closes_ranges_names_the_monitors_that_it_cuts_off) {
+  using statushive::ip_address;
   io.look_up = [](const std::string& host) -> std::vector<ip_address> {
     if (host == "nas.lan") return {*ip_address::parse("192.168.1.10")};
     if (host == "both.lan") return {*ip_address::parse("10.0.0.9"), *ip_address::parse("1.1.1.1")};
@@ -84,12 +85,12 @@ BOOST_AUTO_TEST_CASE(a_list_that_closes_ranges_names_the_monitors_that_it_cuts_o
   };
   answer(200, body);
   answer(200, R"({"settings":{"allow_targets":["172.16.0.0/12"]}})");
-  answer(200, R"({"monitors":[{"name":"Shop","url":"http://10.0.0.5:80/x"},)"
-              R"({"name":"NAS","url":"http://nas.lan/"},{"name":"Both","url":"http://both.lan"},)"
-              R"({"name":"Public","url":"https://1.1.1.1/"},{"name":"Gone","url":"http://x.lan"},)"
-              R"({"name":"Never","url":"http://127.0.0.1/"}]})");
+  http.known = R"({"monitors":[{"name":"Shop","url":"http://10.0.0.5:80/x"},)"
+               R"({"name":"NAS","url":"http://nas.lan/"},{"name":"Both","url":"http://both.lan"},)"
+               R"({"name":"Public","url":"https://1.1.1.1/"},{"name":"Gone","url":"http://x.lan"},)"
+               R"({"name":"Never","url":"http://127.0.0.1/"}]})";
   BOOST_TEST(run("settings set allow_targets 172.16.0.0/12") == 0);
-  BOOST_TEST(latest_request() == "GET /api/monitors?limit=100&offset=0");
+  BOOST_TEST(http.look_ups.back().ends_with("/api/monitors?limit=100&offset=0"));
   BOOST_TEST(out.str() == "allow_targets is 172.16.0.0/12\n");
   BOOST_TEST(err.str() ==
              "hint: no check reaches Shop (10.0.0.5), NAS (192.168.1.10) any more; this opens the "
@@ -122,8 +123,8 @@ BOOST_AUTO_TEST_CASE(a_wrong_name_or_value_is_a_usage_error_that_says_what_is_ri
       "error: set default_plan: default_plan is free, pro, pro_plus, unlimited, not 'gold'\n");
   BOOST_TEST(run("settings set allow_targets 10.0.0.0/8,,10.0.0.1") == 2);
   BOOST_TEST(err.str() ==
-             "error: set allow_targets: allow_targets is a list such as A,B or '', or +C "
-             "to add to it, not '10.0.0.0/8,,10.0.0.1'\n");
+             "error: set allow_targets: allow_targets is a list: A,B, '' or +C, "
+             "not '10.0.0.0/8,,10.0.0.1'\n");
   for (const auto* number : {"0", "4", "02", "two"}) {
     BOOST_TEST(run_words({"settings", "set", "replication_factor", number}) == 2);
     BOOST_TEST(err.str() == "error: set replication_factor: replication_factor is 1 to 3, not '" +

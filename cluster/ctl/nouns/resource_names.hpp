@@ -9,6 +9,6 @@ namespace statushive::ctl {
 /// name, and for the argument from the noun. What is an id already costs no request, and an
 /// argument that names nothing stays. Errors: not_found for an option; invalid_argument
 /// `ambiguous_name`, which lists the candidates; those of the calls.
-[[nodiscard]] result<void> resolve_names(context& with, CLI::App& verb);
+[[nodiscard]] result<void> resolve_names(context& with, CLI::App& command);
 
 }  // namespace statushive::ctl

@@ -1,4 +1,4 @@
-#include "cluster/ctl/resource_names.hpp"
+#include "cluster/ctl/nouns/resource_names.hpp"
 
 #include <algorithm>
 #include <array>
@@ -151,14 +151,14 @@ result<std::string> id_of(context& with, const named_kind& kind, const std::stri
 
 }  // namespace
 
-result<void> resolve_names(context& with, CLI::App& verb) {
-  for (auto* option : verb.get_options()) {
-    const auto* const kind = kind_of(*option, verb);
+result<void> resolve_names(context& with, CLI::App& command) {
+  for (auto* option : command.get_options()) {
+    const auto* const kind = kind_of(*option, command);
     if (kind == nullptr || option->count() == 0) continue;
     std::vector<std::string> ids;
     for (const auto& word : option->results()) {
       auto id = id_of(with, *kind, word);
-      // Of an argument the verb says so itself: it may have done something with others.
+      // Of an argument the command says so itself: it may have done something with others.
       const bool is_told =
           option->get_positional() && !id && id.failure().code() == errc::not_found;
       if (!id && !is_told) return id.failure();
@@ -166,7 +166,7 @@ result<void> resolve_names(context& with, CLI::App& verb) {
     }
     option->clear();
     option->add_result(std::move(ids));
-    option->run_callback();  // Which sets the variable that the verb reads.
+    option->run_callback();  // Which sets the variable that the command reads.
   }
   return {};
 }
