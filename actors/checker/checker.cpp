@@ -151,9 +151,9 @@ void checker_state::conclude(sense with) {
 }
 
 void checker_state::answer(const look_around& asked, sense with) {
-  const bool is_ours = eyes.is_blind(with) ||
-                       (asked.of_others == testimony::none && !eyes.has_compared(with) &&
-                        sight::is_ours_by_default(asked.failed.reason));
+  const bool is_ours =
+      eyes.is_blind(with) || (asked.of_others == testimony::none && !eyes.has_compared(with) &&
+                              sight::is_ours_by_default(asked.failed.reason));
   if (!is_ours && asked.of_others != testimony::contradicted) eyes.forget(asked.failed.request);
   if (asked.client) self->send(asked.client, looked_around{asked.token, is_ours});
 }

@@ -2,9 +2,9 @@
 
 #include <array>
 #include <cerrno>
+#include <cstring>
 #include <initializer_list>
 #include <string_view>
-#include <system_error>
 
 #include <curl/curl.h>
 #include <openssl/x509.h>
@@ -37,7 +37,8 @@ std::string cause(std::string_view text) {
 }
 
 std::string words_for(int os_errno) {
-  return std::generic_category().message(os_errno);
+  const char* const words = strerrordesc_np(os_errno);
+  return words != nullptr ? words : "error " + std::to_string(os_errno);
 }
 
 failure connect_failure(const transfer_facts& facts, const failure_context& context) {

@@ -85,20 +85,19 @@ void confirmer_state::confirm(confirm_failure& failure) {
     return answer(failure.client, {failure.token, failure_verdict::own_trouble, {}, {}});
   }
   const bool asks_others = environment.others != nullptr && failure.confirmations > 0;
-  const auto members = asks_others ? environment.others->members()
-                                   : std::vector<cluster::placement_node>();
-  const bool is_alone =
-      !asks_others || (members.size() == 1 && members[0].id == environment.self);
+  const auto members =
+      asks_others ? environment.others->members() : std::vector<cluster::placement_node>();
+  const bool is_alone = !asks_others || (members.size() == 1 && members[0].id == environment.self);
   confirmation_round votes(witnesses_for(failure.subject, environment.self, members),
                            failure.confirmations);
   const auto id = ++last_round;
-  rounds.emplace(id, open_round{std::move(failure.client), failure.token,
-                                std::move(failure.failed), std::move(votes), self->clock().now(),
-                                is_counted_on(), std::nullopt});
+  rounds.emplace(id,
+                 open_round{std::move(failure.client), failure.token, std::move(failure.failed),
+                            std::move(votes), self->clock().now(), is_counted_on(), std::nullopt});
   environment.counters->confirmations_pending.store(rounds.size(), std::memory_order_relaxed);
   if (!is_alone) return advance(id);
-  rounds.at(id).verdict = failure.confirmations > 0 ? failure_verdict::unconfirmed
-                                                    : failure_verdict::confirmed;
+  rounds.at(id).verdict =
+      failure.confirmations > 0 ? failure_verdict::unconfirmed : failure_verdict::confirmed;
   look(id, testimony::none);
 }
 

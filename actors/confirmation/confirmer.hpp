@@ -21,9 +21,9 @@ struct confirmer_environment {
   size_t open_max = 20'000;  ///< Failures; beyond, they are no data.
 };
 
-/// Starts the confirmer. It answers within twice the check's time-out and the checker's look around,
-/// but where the others say nothing not before the lease tells whether this node was still connected
-/// when the check failed: seconds.
+/// Starts the confirmer. It answers within twice the check's time-out and the checker's look
+/// around, but where the others say nothing not before the lease tells whether this node was still
+/// connected when the check failed: seconds.
 [[nodiscard]] confirmer_actor spawn_confirmer(caf::actor_system& system,
                                               const confirmer_environment& environment);
 

@@ -77,7 +77,7 @@ class gateways::state {
         api_keys(services_),
         settings(services_),
         audit(services_),
-        cluster(services_, from.space, from.self, from.version, 
+        cluster(services_, from.space, from.self, from.version,
                 {from.peers, from.links, from.troubles}),
         storage(services_, from.space, from.heartbeats, from.keeper),
         backups(services_, backup_thread_, from.heartbeats, from.version),

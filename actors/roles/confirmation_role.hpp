@@ -16,7 +16,8 @@ namespace statushive::actors {
 enum class failure_verdict : uint8_t {
   confirmed,     ///< Enough of them see it, too.
   contradicted,  ///< At least one reaches the target.
-  unconfirmed,   ///< There are none, or too few could say, but the cluster still counts on this node.
+  unconfirmed,   ///< There are none, or too few could say, but the cluster still counts on this
+                 ///< node.
   own_trouble    ///< It is this node that cannot see, or may be cut off.
 };
 

@@ -92,13 +92,13 @@ std::vector<checks::check_request> sight::look(sense with, const failed_check& b
   // Others reach it, so it is as good a landmark as any.
   const bool is_reached = of_others == testimony::contradicted;
   if (is_reached) remember(because.request, because.address, true, now);
-  const bool is_ours = is_reached || (of_others == testimony::none &&
-                                      is_ours_by_default(because.reason) &&
-                                      find(because.request) != landmarks_.end());
-  auto& eye = eye_of(with);
-  if (chosen.empty() && is_ours) eye.blinded_by = because.reason;
-  eye.has_compared = false;
-  eye.open = chosen.size();
+  const bool is_ours =
+      is_reached || (of_others == testimony::none && is_ours_by_default(because.reason) &&
+                     find(because.request) != landmarks_.end());
+  auto& used = eye_of(with);
+  if (chosen.empty() && is_ours) used.blinded_by = because.reason;
+  used.has_compared = false;
+  used.open = chosen.size();
   return chosen;
 }
 
@@ -121,8 +121,8 @@ std::vector<checks::check_request> sight::choose(sense with, const failed_check*
     const auto is_same = [&](const std::string& host, const std::optional<ip_address>& address) {
       return one->host == host || (with != sense::names && one->address == address);
     };
-    const bool is_fit = with == sense::names ? one->is_looked_up
-                                             : sense_of(none, one->address) == with;
+    const bool is_fit =
+        with == sense::names ? one->is_looked_up : sense_of(none, one->address) == with;
     if (!is_fit || one->watched_until < watched_at ||
         (because != nullptr && is_same(own_host, because->address)) ||
         std::ranges::any_of(
@@ -142,27 +142,28 @@ std::vector<checks::check_request> sight::choose(sense with, const failed_check*
 }
 
 bool sight::learn(sense with, const checks::check_outcome& found) {
-  auto& eye = eye_of(with);
-  if (eye.open == 0) return false;
-  --eye.open;
-  const bool is_reached = with == sense::names ? found.address.has_value()
-                                               : found.result == check_result::up ||
-                                                     found.status_code.has_value();
+  auto& used = eye_of(with);
+  if (used.open == 0) return false;
+  --used.open;
+  const bool is_reached = with == sense::names
+                              ? found.address.has_value()
+                              : found.result == check_result::up || found.status_code.has_value() ||
+                                    found.reason == keyword_missing;
   if (is_reached) {
-    ++eye.seen;
+    ++used.seen;
   } else if (found.result == check_result::down || found.reason == network_unreachable) {
-    ++eye.missed;
-    eye.missed_by = found.reason;
+    ++used.missed;
+    used.missed_by = found.reason;
   }
-  if (eye.open > 0) return false;
-  const auto [seen, missed] = std::pair(std::exchange(eye.seen, 0), std::exchange(eye.missed, 0));
-  eye.has_compared = seen + missed > 0;
+  if (used.open > 0) return false;
+  const auto [seen, missed] = std::pair(std::exchange(used.seen, 0), std::exchange(used.missed, 0));
+  used.has_compared = seen + missed > 0;
   if (missed > seen) {
-    eye.blinded_by = eye.missed_by;
-    eye.good_looks = 0;
-  } else if (is_blind(with) && seen > 0 && ++eye.good_looks >= looks_to_recover) {
-    eye.blinded_by = none;
-    eye.good_looks = 0;
+    used.blinded_by = used.missed_by;
+    used.good_looks = 0;
+  } else if (is_blind(with) && seen > 0 && ++used.good_looks >= looks_to_recover) {
+    used.blinded_by = none;
+    used.good_looks = 0;
   }
   return true;
 }

@@ -68,8 +68,8 @@ class sight {
   void note(const checks::check_request& request, const checks::check_outcome& found,
             steady_time now);
 
-  /// Begins to look, because a check has failed. What to check now, each once; nothing if is_blind()
-  /// is the answer already. REQUIRES: is_looking(with) is false
+  /// Begins to look, because a check has failed. What to check now, each once; nothing if
+  /// is_blind() is the answer already. REQUIRES: is_looking(with) is false
   [[nodiscard]] std::vector<checks::check_request> look(sense with, const failed_check& because,
                                                         testimony of_others, steady_time now);
   /// The failure was the target's: it is no landmark.

@@ -21,8 +21,7 @@ bool has_other_voters(const consensus_status& consensus, node_id self) {
 
 }  // namespace
 
-void departure::tick(steady_time now, const consensus_status& consensus,
-                     const cluster_rows& rows) {
+void departure::tick(steady_time now, const consensus_status& consensus, const cluster_rows& rows) {
   now_ = now;
   if (is_done_ || consensus.leader.is_none()) return;
   if (told_ != consensus.leader) {

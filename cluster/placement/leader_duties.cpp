@@ -73,8 +73,7 @@ void leader_duties::leave_office() {
   steps_.clear();
 }
 
-void leader_duties::ask_lease(node_id who, const std::string& troubles,
-                              questions::respond answer) {
+void leader_duties::ask_lease(node_id who, const std::string& troubles, questions::respond answer) {
   watch_.hear(who);
   if (term_) note_troubles(who, troubles);
   if (!term_ || leases_asked_.size() >= leases_waiting_max) {

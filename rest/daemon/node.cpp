@@ -274,23 +274,20 @@ class running_node final : public node {
   }
 
   result<void> start_edge() {
-    gateways_.emplace(gateways::parts{*control_, *database_, cluster_->heartbeats(),
-                                      cluster_->questions(), [this] { return cluster_->links(); },
-                                      [this] { return cluster_->troubles(); }, *keeper_, pages_, *space_, *key_, self_.id, version, clock_,
-                                      random_, event_text});
+    gateways_.emplace(gateways::parts{
+        *control_, *database_, cluster_->heartbeats(), cluster_->questions(),
+        [this] { return cluster_->links(); }, [this] { return cluster_->troubles(); }, *keeper_,
+        pages_, *space_, *key_, self_.id, version, clock_, random_, event_text});
     event_log_->tell(*gateways_);
     metrics_.emplace([this](figure_list& out) { show(out); }, clock_);
     const auto log = [](std::string_view where, std::string_view what) {
       spdlog::error("{}: {}", where, what);
     };
-    const api_gateways api{gateways_->monitors(),     gateways_->history(),
-                           gateways_->incidents(),    gateways_->owned(),
-                           gateways_->status_pages(), gateways_->sessions(),
-                           gateways_->users(),        gateways_->api_keys(),
-                           gateways_->settings(),     gateways_->audit(),
-                           gateways_->cluster(),      gateways_->storage(),
-                           gateways_->backups(),      gateways_->public_pages(),
-                           gateways_->events()};
+    const api_gateways api{gateways_->monitors(), gateways_->history(),      gateways_->incidents(),
+                           gateways_->owned(),    gateways_->status_pages(), gateways_->sessions(),
+                           gateways_->users(),    gateways_->api_keys(),     gateways_->settings(),
+                           gateways_->audit(),    gateways_->cluster(),      gateways_->storage(),
+                           gateways_->backups(),  gateways_->public_pages(), gateways_->events()};
     const api_options options{.limits = limits_,
                               .trusted_proxies = config_.trusted_proxy,
                               .public_url = config_.public_url,

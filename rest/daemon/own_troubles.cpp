@@ -34,9 +34,9 @@ cluster::node_troubles own_troubles::look(const storage::disk_space& disk,
                                           const checks::check_engine::statistics& engine) {
   cluster::node_troubles all;
   if (disk.current() != storage::disk_space::level::ample) {
-    all.push_back({"takes no heartbeats and changes: the data directory's disk has " +
-                       disk.shortage(),
-                   "make room on " + name_ + "'s disk", true});
+    all.push_back(
+        {"takes no heartbeats and changes: the data directory's disk has " + disk.shortage(),
+         "make room on " + name_ + "'s disk", true});
   }
   for (const auto& [lost, sense_name] : names_of_enum<sense>.entries) {
     const auto reason = static_cast<failure_reason>(counters.blinded_by[lost].load());

@@ -71,7 +71,8 @@ std::vector<translation> french_texts() {
   }
   owned_specs::each([&]<class Spec>() {
     const auto& kind = Spec::kind();
-    all.insert(all.end(), {kind.group, kind.lists, kind.creates, kind.shows, kind.updates, kind.deletes});
+    all.insert(all.end(),
+               {kind.group, kind.lists, kind.creates, kind.shows, kind.updates, kind.deletes});
   });
   return all;
 }

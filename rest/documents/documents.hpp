@@ -20,7 +20,7 @@ struct documents {
   std::string style_digest;
 };
 
-/// Stands in `llms_txt` and the pages where the server's address belongs, such as
+/// Stands in each of them where the server's address belongs, such as
 /// `http://127.0.0.1:8080`.
 inline constexpr std::string_view origin_mark = "{{origin}}";
 

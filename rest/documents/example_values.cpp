@@ -25,7 +25,8 @@ std::string example_id(std::string_view of) {
   }
   std::string id = "0193583a-4c00-7000-8000-000000000000";
   constexpr std::string_view hex = "0123456789abcdef";
-  for (const size_t at : {15u, 16u, 17u, 20u, 21u, 22u, 24u, 25u, 26u, 27u, 28u, 29u, 30u, 31u, 32u, 33u}) {
+  for (const size_t at :
+       {15u, 16u, 17u, 20u, 21u, 22u, 24u, 25u, 26u, 27u, 28u, 29u, 30u, 31u, 32u, 33u}) {
     id[at] = hex[hash & 15];
     hash >>= 4;
   }

@@ -6,7 +6,7 @@ namespace statushive::rest {
 namespace {
 
 /// What a computer takes is not what a person wants to read.
-constexpr int64_t tellable_max = 1'000'000'000'000;
+constexpr int64_t tellable_max = 2'000'000'000;
 
 std::string choices_text(const field& about, translator& words) {
   std::vector<std::string_view> values(about.choices.begin(), about.choices.end());

@@ -119,6 +119,8 @@ class reference_writer {
   std::string told_type(const field& about) {
     constexpr size_t long_list = 12;
     auto text = type_text(about, routes_, words_);
+    constexpr std::string_view needless = "text of ";  // "1 to 200 characters" says it.
+    if (text.starts_with(needless)) return text.substr(needless.size());
     if (about.choices.size() <= long_list || told_choices_.insert(text).second) return text;
     return "one of those of `" + std::string(about.name) + "` above";
   }

@@ -131,8 +131,11 @@ std::string shell_variable(std::string_view pattern, std::string_view parameter)
 
 std::string operation_id(const route_description& route) {
   auto segments = segments_of(route.pattern);
-  std::erase_if(segments, [](const segment& one) {
-    return !one.is_parameter && (one.name == "api" || one.name == "auth" || is_version(one.name));
+  // What is read below /auth keeps that word: `getAuthUser` is not `getUser`.
+  const bool is_read = route.method == http::method::get;
+  std::erase_if(segments, [&](const segment& one) {
+    return !one.is_parameter &&
+           (one.name == "api" || (one.name == "auth" && !is_read) || is_version(one.name));
   });
   std::string path;
   size_t literals = 0;

@@ -50,9 +50,9 @@ json::object header_components() {
       {"Location", header("Where the new resource, or the page, is.", text_schema())},
       {"Content-Disposition",
        header("`attachment`, with the name of the file to save it as.", text_schema())},
-      {"WWW-Authenticate",
-       header("`Bearer`, with `error=\"invalid_token\"` where another token would help.",
-              text_schema())},
+      {"WWW-Authenticate", header("`Bearer`, with `error=\"invalid_token\"` or "
+                                  "`insufficient_scope` where another token would help.",
+                                  text_schema())},
       {"Retry-After", header("Seconds after which a retry makes sense.", count_schema())},
       {"RateLimit-Limit",
        header("Requests that the limit allows. There where a limit applies.", count_schema())},
@@ -153,7 +153,7 @@ json::object error_response_of(int status, const std::vector<error_code>& errors
       {"properties", json::object{{"code", json::object{{"enum", std::move(codes)}}}}}};
   json::object headers;
   add_headers(headers, {"X-Request-Id"});
-  if (status == 401) add_headers(headers, {"WWW-Authenticate"});
+  if (status == 401 || status == 403) add_headers(headers, {"WWW-Authenticate"});
   if (status == 429 || status == 503) add_headers(headers, {"Retry-After"});
   if (status == 429) add_limit_headers(headers);
   return {

@@ -1,7 +1,7 @@
 #include "rest/handlers/document_handler.hpp"
 
 #include <algorithm>
-#include <memory>
+#include <future>
 #include <utility>
 
 #include <boost/algorithm/string/replace.hpp>
@@ -39,34 +39,24 @@ http::response redirect(const http::request& request) {
                       {"X-Content-Type-Options", "nosniff"}}};
 }
 
-using document_handler = std::function<http::response(const http::request&)>;
-
-document_handler page(std::string_view html, const std::string& style_digest,
-                      const outside_address& outside) {
-  const auto policy = "default-src 'none'; style-src '" + style_digest +
-                      "'; img-src data:; base-uri 'none'; form-action 'none'; "
-                      "frame-ancestors 'none'";
-  return [text = std::string(html), policy, outside](const http::request& request) {
-    auto answer = document("text/html; charset=utf-8", addressed(text, outside.of(request)));
-    answer.headers.emplace_back("Content-Security-Policy", policy);
-    answer.headers.emplace_back("Referrer-Policy", "no-referrer");
-    return answer;
-  };
+http::response page(std::string html, const std::string& style_digest) {
+  auto answer = document("text/html; charset=utf-8", std::move(html));
+  answer.headers.emplace_back("Content-Security-Policy",
+                              "default-src 'none'; style-src '" + style_digest +
+                                  "'; img-src data:; base-uri 'none'; form-action 'none'; "
+                                  "frame-ancestors 'none'");
+  answer.headers.emplace_back("Referrer-Policy", "no-referrer");
+  return answer;
 }
 
-document_handler handler_of(std::string_view pattern, const documents& all,
-                            const outside_address& outside) {
-  if (pattern == "/docs") return redirect;
-  if (pattern == "/en/docs") return page(all.docs_en, all.style_digest, outside);
-  if (pattern == "/fr/docs") return page(all.docs_fr, all.style_digest, outside);
+http::response document_at(std::string_view pattern, const documents& all,
+                           const std::string& address) {
+  if (pattern == "/en/docs") return page(addressed(all.docs_en, address), all.style_digest);
+  if (pattern == "/fr/docs") return page(addressed(all.docs_fr, address), all.style_digest);
   if (pattern == "/llms.txt") {
-    return [text = all.llms_txt, outside](const http::request& request) {
-      return document("text/plain; charset=utf-8", addressed(text, outside.of(request)));
-    };
+    return document("text/plain; charset=utf-8", addressed(all.llms_txt, address));
   }
-  return [text = all.openapi_json, outside](const http::request& request) {
-    return document("application/json", addressed(text, outside.of(request)));
-  };
+  return document("application/json", addressed(all.openapi_json, address));
 }
 
 }  // namespace
@@ -78,16 +68,19 @@ std::vector<api_route> document_routes(std::span<const api_route> others,
     described.push_back(one.about);
   auto own = document_descriptions();
   described.insert(described.end(), own.begin(), own.end());
-  const auto all = make_documents(described, STATUSHIVE_VERSION);
+  // Written when somebody first asks, which at most nodes nobody does.
+  const std::shared_future<documents> all = std::async(
+      std::launch::deferred,
+      [routes = std::move(described)] { return make_documents(routes, STATUSHIVE_VERSION); });
 
   std::vector<api_route> routes;
   for (auto& about : own) {
-    auto handler =
-        std::make_shared<const document_handler>(handler_of(about.pattern, all, outside));
-    routes.push_back({.about = std::move(about),
-                      .handler = [handler](const api_request& request, const answer& to) {
-                        to.send((*handler)(request.http));
-                      }});
+    auto serve = [pattern = about.pattern, all, outside](const api_request& request,
+                                                         const answer& to) {
+      if (pattern == "/docs") return to.send(redirect(request.http));
+      to.send(document_at(pattern, all.get(), outside.of(request.http)));
+    };
+    routes.push_back({.about = std::move(about), .handler = std::move(serve)});
   }
   return routes;
 }

@@ -34,16 +34,17 @@ template <owned_spec Spec>
                  .answer = answering(200, owned_list_resource<Spec>())},
        .handler =
            [&gateway](const api_request& request, const answer& to) {
-             gateway.list(
-                 request.who, owned_query_resource().take(request.query),
-                 to.with<owned_list<Spec>>(200, rendering(owned_list_resource<Spec>())));
+             gateway.list(request.who, owned_query_resource().take(request.query),
+                          to.with<owned_list<Spec>>(200, rendering(owned_list_resource<Spec>())));
            }},
       {.about = {.method = post,
                  .pattern = collection,
                  .needs = access::write,
                  .group = kind.group.english,
                  .summary = kind.creates.english,
-                 .bodies = {{.purpose = body_purpose::creation, .fields = fields}},
+                 .bodies = {{.purpose = body_purpose::creation,
+                             .fields = fields,
+                             .example = kind.example}},
                  .answer = answering(201, one),
                  .conditions = conditions::idempotency_key,
                  .has_etag = true,
@@ -53,8 +54,9 @@ template <owned_spec Spec>
              constexpr auto describe = [](const resource& made) {
                return created_in(std::string(Spec::kind().collection), made.id, made.revision);
              };
-             gateway.create(request.who, owned_fields<Spec>().take(request.body).applied_to({}),
-                            to.with<resource>(201, rendering(one_owned_resource<Spec>()), describe));
+             gateway.create(
+                 request.who, owned_fields<Spec>().take(request.body).applied_to({}),
+                 to.with<resource>(201, rendering(one_owned_resource<Spec>()), describe));
            }},
       {.about = {.method = get,
                  .pattern = member,
@@ -66,24 +68,27 @@ template <owned_spec Spec>
                  .errors = {"not_owner"}},
        .handler =
            [&gateway](const api_request& request, const answer& to) {
-             gateway.show(request.who, request.id<strong_id<Spec>>(),
-                          to.with<resource>(200, rendering(one_owned_resource<Spec>()), revision_of<Spec>));
+             gateway.show(
+                 request.who, request.id<strong_id<Spec>>(),
+                 to.with<resource>(200, rendering(one_owned_resource<Spec>()), revision_of<Spec>));
            }},
       {.about = {.method = put,
                  .pattern = member,
                  .needs = access::write,
                  .group = kind.group.english,
                  .summary = kind.updates.english,
-                 .bodies = {{.purpose = body_purpose::change, .fields = fields}},
+                 .bodies =
+                     {{.purpose = body_purpose::change, .fields = fields, .example = kind.example}},
                  .answer = answering(200, one),
                  .conditions = conditions::if_match,
                  .has_etag = true,
                  .errors = {"not_owner"}},
        .handler =
            [&gateway](const api_request& request, const answer& to) {
-             gateway.update(request.who, request.id<strong_id<Spec>>(),
-                            owned_fields<Spec>().take(request.body),
-                            to.with<resource>(200, rendering(one_owned_resource<Spec>()), revision_of<Spec>));
+             gateway.update(
+                 request.who, request.id<strong_id<Spec>>(),
+                 owned_fields<Spec>().take(request.body),
+                 to.with<resource>(200, rendering(one_owned_resource<Spec>()), revision_of<Spec>));
            }},
       {.about = {.method = del,
                  .pattern = member,

@@ -147,7 +147,8 @@ constexpr auto kinds = std::to_array<audited_kind>({
     {"settings", show_decoded<decode<settings>, settings_resource>},
     {"member", show_decoded<decode<member>, member_row_resource>},
     {"incident", show_decoded<decode<incident>, incident_resource, without_updates>},
-    {"incident_template", show_decoded<decode<incident_template>, owned_fields<incident_template_spec>>},
+    {"incident_template",
+     show_decoded<decode<incident_template>, owned_fields<incident_template_spec>>},
     {"status_page", show_decoded<decode<status_page>, status_page_resource>},
     {"cluster", show_decoded<decode<settings>, settings_resource>},
 });

@@ -113,11 +113,11 @@ std::string windows_of(const public_monitor& monitor, const page_text& text) {
   const auto& words = text.words();
   std::string html = "<dl class=\"windows\">";
   const auto add = [&](public_window window) {
-    const auto days = public_window_days[static_cast<size_t>(window)].count();
+    const auto length = public_window_days[static_cast<size_t>(window)].count();
     const auto& uptime = monitor.past[window].uptime_basis_points;
     html += "<div><dt>" +
-            escaped(days == 1 ? std::string(words.last_24_hours)
-                              : text.counted(words.last_days, static_cast<uint64_t>(days))) +
+            escaped(length == 1 ? std::string(words.last_24_hours)
+                                : text.counted(words.last_days, static_cast<uint64_t>(length))) +
             "</dt><dd>" + (uptime ? text.percent(*uptime) : "–") + "</dd></div>";
   };
   using enum public_window;

@@ -83,10 +83,12 @@ BOOST_AUTO_TEST_CASE(an_outage_that_goes_on_for_this_node_alone_ends_within_minu
   BOOST_TEST(state->committed.size() == 2U);
 }
 
-BOOST_AUTO_TEST_CASE(a_failure_that_only_this_node_sees_changes_nothing_and_what_others_see_counts) {
+BOOST_AUTO_TEST_CASE(
+    a_failure_that_only_this_node_sees_changes_nothing_and_what_others_see_counts) {
   answer(down());
   others_see(after(up(), 70ms));
   next_slot();
+  advance(1s);  // Until its heartbeat is written.
   BOOST_TEST(state->proposed.empty());
   BOOST_TEST((beats().back().result == check_result::up));
   BOOST_TEST((beats().back().node == far_node));
@@ -307,6 +309,7 @@ BOOST_AUTO_TEST_CASE(one_lost_answer_is_no_outage) {
   BOOST_TEST(node.engine.started.size() == 1U);
   node.advance(2s);
   BOOST_TEST(node.engine.started.size() == 2U);
+  node.advance(1s);
   BOOST_TEST((node.beats().back().result == check_result::up));
   BOOST_TEST(node.beats().back().attempt == 2);
   node.advance(5min);

@@ -330,7 +330,7 @@ void check_outages_among_owners(uint64_t seed) {
 }
 
 BOOST_AUTO_TEST_CASE(an_outage_is_one_transition_and_one_incident_whoever_owns_it_meanwhile) {
-  for (const uint64_t seed : {1, 2, 3})
+  for (const uint64_t seed : {1U, 2U, 3U})
     BOOST_TEST_CONTEXT("seed " << seed) check_outages_among_owners(seed);
 }
 

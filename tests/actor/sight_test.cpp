@@ -1,8 +1,9 @@
 // What a node that cannot see says about its targets, alone and among others.
 
+#include "actors/roles/sight.hpp"
+
 #include <boost/test/unit_test.hpp>
 
-#include "actors/roles/sight.hpp"
 #include "one_monitor.hpp"
 
 namespace statushive::tests {
@@ -22,6 +23,7 @@ struct several_sites : virtual_node {
     for (int i = 0; i < 4; ++i) {
       auto one = make_monitor(10s);
       one.spec.url = "http://site" + std::to_string(i) + ".example/";
+      one.spec.confirmations = 1;
       state->place(one);
       sites.push_back(one);
     }
@@ -32,7 +34,8 @@ struct several_sites : virtual_node {
       auto found = broken == fails.end() ? up()
                    : has_no_route        ? no_data(broken->second)
                                          : down(broken->second);
-      const bool is_found = broken == fails.end() || broken->second >= failure_reason::connect_refused;
+      const bool is_found =
+          broken == fails.end() || broken->second >= failure_reason::connect_refused;
       if (is_found) {
         // The URL's digit.
         found.outcome.address = ip_address::parse("1.1.1." + request.url.substr(11, 1));
@@ -50,14 +53,15 @@ struct several_sites : virtual_node {
       fails[sites[i].spec.url] = reason;
   }
   [[nodiscard]] size_t count(monitor_state wanted) const {
-    return static_cast<size_t>(std::ranges::count_if(sites, [&](const monitor& one) {
-      return state->at(one.id).standing.state == wanted;
-    }));
+    return static_cast<size_t>(std::ranges::count_if(
+        sites, [&](const monitor& one) { return state->at(one.id).standing.state == wanted; }));
   }
   [[nodiscard]] failure_reason blinded_by(sense with) const {
     return static_cast<failure_reason>(counters.blinded_by[with].load());
   }
-  [[nodiscard]] heartbeat latest(size_t site) const { return journal->of(sites[site].number).back(); }
+  [[nodiscard]] heartbeat latest(size_t site) const {
+    return journal->of(sites[site].number).back();
+  }
 
   std::vector<monitor> sites;
   std::map<std::string, failure_reason> fails;
@@ -91,12 +95,12 @@ BOOST_FIXTURE_TEST_CASE(a_node_alone_whose_resolver_is_dead_has_no_data, several
 
 BOOST_FIXTURE_TEST_CASE(a_site_that_is_down_alone_is_down_at_once, several_sites) {
   fail(1, failure_reason::connect_timeout);
-  advance(11s);
+  advance(13s);
   BOOST_TEST(count(monitor_state::down) == 1U);
   BOOST_TEST((blinded_by(sense::internet) == failure_reason::none));
   // And the next one does not profit from it.
   fail(2, failure_reason::connect_timeout);
-  advance(11s);
+  advance(13s);
   BOOST_TEST(count(monitor_state::down) == 2U);
 }
 

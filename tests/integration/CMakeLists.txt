@@ -12,7 +12,7 @@ set(integration_suites
     accounts api automatic_incidents backup clock_steps cluster cluster_faults conventions ctl daemon error_codes events
     history incidents metrics one_node own_trouble plans public_page public_page_browser status_pages released)
 # Those that take the whole machine, or measure how long something takes.
-set(suites_alone clock_steps cluster_faults own_trouble public_page_browser)
+set(suites_alone clock_steps cluster_faults events own_trouble public_page_browser)
 
 statushive_program(
   integration

@@ -340,7 +340,9 @@ BOOST_AUTO_TEST_CASE(browsers_on_other_sites_may_call_when_the_setting_names_the
   BOOST_TEST(is_allowed(admin.with(page).get("/nowhere")));
 
   const api_client browser(node.server());
-  const auto preflight = browser.with({page[0], "Access-Control-Request-Method: PUT"})
+  const auto preflight = browser
+                             .with({page[0], "Access-Control-Request-Method: PUT",
+                                    "Access-Control-Request-Headers: If-Match"})
                              .call("OPTIONS", "/api/monitors/" + std::string(nothing), "");
   BOOST_TEST(preflight.status == 204);
   BOOST_TEST(preflight.headers.at("access-control-allow-origin") == "https://app.example.com");

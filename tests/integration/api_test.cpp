@@ -133,7 +133,7 @@ BOOST_AUTO_TEST_CASE(a_monitor_lives_from_creation_to_deletion) {
 BOOST_AUTO_TEST_CASE(a_url_that_must_not_be_watched_is_refused_with_its_reason) {
   const std::vector<std::pair<std::string, std::string>> refused = {
       {"ftp://localhost/", "scheme"},
-      {"localhost", "absolute"},
+      {"localhost", "must start with http"},
       {"http:///path", "host"},
       {"http://user:secret@localhost/", "credentials"},
       {"http://localhost/" + std::string(2048, 'a'), "2048"},
@@ -174,11 +174,11 @@ BOOST_AUTO_TEST_CASE(fields_are_checked_with_name_value_and_range) {
       {{{"name", std::string(201, 'n')}, {"url", url}}, "name"},
       {{{"name", "n"}, {"url", url}, {"interval_seconds", 0}}, "interval_seconds"},
       {{{"name", "n"}, {"url", url}, {"interval_seconds", 86401}}, "interval_seconds"},
-      {{{"name", "n"}, {"url", url}, {"interval_seconds", "60"}}, "interval_seconds"},
+      {{{"name", "n"}, {"url", url}, {"interval_seconds", "sixty"}}, "interval_seconds"},
       {{{"name", "n"}, {"url", url}, {"timeout_ms", 999}}, "timeout_ms"},
       {{{"name", "n"}, {"url", url}, {"expected_status", 600}}, "expected_status"},
       {{{"name", "n"}, {"url", url}, {"method", "PATCH"}}, "method"},
-      {{{"name", "n"}, {"url", url}, {"active", nullptr}}, "active"},
+      {{{"name", "n"}, {"url", url}, {"active", "maybe"}}, "active"},
       {{{"name", "n"}, {"url", url}, {"id", "x"}}, "id"},
       {{{"name", "n"}, {"url", url}, {"intervall_seconds", 60}}, "intervall_seconds"},
   };
@@ -202,6 +202,11 @@ BOOST_AUTO_TEST_CASE(lists_have_bounds_and_a_total) {
   BOOST_REQUIRE(page.at("monitors").as_array().size() == 2u);
   BOOST_TEST(page.at("monitors").at(0).at("name") == "b");
   BOOST_TEST(page.at("monitors").at(1).at("name") == "c");
+  const auto named = api.get("/api/monitors?name=b").json();
+  BOOST_TEST(named.at("total") == 1);
+  BOOST_TEST(named.at("monitors").at(0).at("name") == "b");
+  for (const std::string none : {"name=bb", "name=b&active=false", "name=b&tag=shop"})
+    BOOST_TEST(api.get("/api/monitors?" + none).json().at("total") == 0, none);
   for (const auto* bad :
        {"limit=0", "limit=101", "limit=x", "offset=-1", "active=maybe", "colour=red"}) {
     BOOST_TEST(api.get("/api/monitors?" + std::string(bad)).status == 400, bad);

@@ -231,7 +231,7 @@ BOOST_AUTO_TEST_CASE(a_change_with_if_match_is_made_only_to_the_revision_that_wa
                "if_match_failed");
   expect_error(api.with({"If-Match: " + seen}).del(path), 409, "if_match_failed");
   expect_error(api.with({"If-Match: nonsense"}).del(path), 400, "invalid_header", "If-Match");
-  expect_error(api.with({"If-Match: W/" + next}).del(path), 409, "if_match_failed");
+  expect_error(api.with({"If-Match: W/\"1\""}).del(path), 409, "if_match_failed");
   BOOST_TEST(api.get(path).json().at("monitor").at("name") == "changed");
   BOOST_TEST(
       api.with({"If-Match: " + seen + ", " + next}).put(path, object{{"name", "b"}}).status == 200);

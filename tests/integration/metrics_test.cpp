@@ -133,7 +133,8 @@ BOOST_AUTO_TEST_CASE(what_a_check_and_a_change_do_shows_in_all_layers) {
   // The heartbeat may still wait for its journal entry.
   BOOST_TEST(
       eventually(10s, [&] { return lines().at("statushive_journal_heartbeats_total") > 0; }));
-  BOOST_TEST(now.at("statushive_schedule_lag_seconds_count") > 0);
+  BOOST_TEST(
+      eventually(10s, [&] { return lines().at("statushive_schedule_lag_seconds_count") > 0; }));
   BOOST_TEST(now.at("statushive_shards") > 0);
   BOOST_TEST(now.at("statushive_consensus_is_leader") == 1);
   BOOST_TEST(now.at("statushive_consensus_proposals_total{outcome=\"committed\"}") > 0);
@@ -184,8 +185,8 @@ BOOST_AUTO_TEST_CASE(alerts_and_dashboard_ask_for_what_a_node_of_a_cluster_has) 
   BOOST_TEST(tests::complaint_about_metrics(text) == "");
   // None can name an account, a user, a monitor or an address.
   const std::set<std::string> known{
-      "database", "direction", "le",     "limit", "method", "outcome", "peer", "queue",  "reason",
-      "result",   "route",     "source", "state", "status", "table",   "type", "version"};
+      "database", "direction", "le",    "limit",  "method", "outcome", "peer",  "queue", "reason",
+      "result",   "route",     "sense", "source", "state",  "status",  "table", "type",  "version"};
   std::set<std::string> labels;
   const exposition_lines shown(text);
   for (const auto& [label, values] : shown.labels())

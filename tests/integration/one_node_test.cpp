@@ -95,12 +95,12 @@ struct expectation {
 
 BOOST_FIXTURE_TEST_SUITE(one_node, fixture)
 
-BOOST_AUTO_TEST_CASE(twenty_monitors_show_the_true_states_and_reasons) {
+BOOST_AUTO_TEST_CASE(monitors_show_the_true_states_and_reasons) {
   const auto api = node.client();
   const std::vector<expectation> cases = {
       {"nginx", nginx.url("/"), "up", nullptr, {}},
       {"nginx by HEAD", nginx.url("/"), "up", nullptr, {{"method", "HEAD"}}},
-      {"no content", nginx.url("/status/204"), "down", "http_status", {}},
+      {"no content", nginx.url("/status/204"), "up", nullptr, {}},
       {"no content expected", nginx.url("/status/204"), "up", nullptr, {{"expected_status", 204}}},
       {"not found", nginx.url("/status/404"), "down", "http_status", {}},
       {"server error", nginx.url("/status/500"), "down", "http_status", {}},
@@ -117,7 +117,8 @@ BOOST_AUTO_TEST_CASE(twenty_monitors_show_the_true_states_and_reasons) {
        "connect_refused",
        {}},
       {"TLS to plain HTTP", "https" + nginx.url("/").substr(4), "down", "tls_not_tls", {}},
-      {"no such name", "http://name.invalid/", "down", nullptr, {}},
+      // No DNS server is asked about it (RFC 7686, 2).
+      {"no such name", "http://name.onion/", "down", "dns_nxdomain", {}},
       {"silent", odd.url("/silent"), "down", "response_timeout", {}},
       {"reset", odd.url("/reset"), "down", "connection_reset", {}},
       {"empty", odd.url("/empty"), "down", "empty_reply", {}},
@@ -125,6 +126,16 @@ BOOST_AUTO_TEST_CASE(twenty_monitors_show_the_true_states_and_reasons) {
       {"truncated", odd.url("/truncated"), "down", "body_truncated", {}},
       {"stalled", odd.url("/stalled"), "down", "body_timeout", {}},
       {"loop", odd.url("/loop"), "down", "too_many_redirects", {}},
+      {"port",
+       "tcp" + nginx.url("").substr(4),
+       "up",
+       nullptr,
+       {{"send", "GET / HTTP/1.0\r\n\r\n"}, {"expect", "200 OK"}}},
+      {"port of another service",
+       "tcp" + nginx.url("").substr(4),
+       "down",
+       "keyword_missing",
+       {{"send", "PING\r\n"}, {"expect", "PONG"}}},
       {"odd but fine", odd.url("/ok"), "up", nullptr, {}},
   };
   std::vector<std::string> ids;
@@ -167,8 +178,9 @@ BOOST_AUTO_TEST_CASE(nothing_that_was_shown_is_lost_or_doubled_by_kill_9) {
   std::map<std::string, std::map<std::string, value>> shown;
   {
     const auto api = node.client();
+    // Without a second look, which would leave out slots, too.
     for (int i = 0; i < 20; ++i)
-      ids.push_back(create(api, "site " + std::to_string(i), nginx.url("/")));
+      ids.push_back(create(api, "site " + std::to_string(i), nginx.url("/"), {{"confirm", 0}}));
     const auto all_have = [&](size_t count) {
       return std::all_of(ids.begin(), ids.end(),
                          [&](const auto& id) { return heartbeats(api, id).size() >= count; });

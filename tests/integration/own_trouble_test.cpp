@@ -26,7 +26,9 @@ using tests::machine_network;
 
 constexpr size_t machines = 3;
 constexpr size_t sites = 12;
-/// Whose disk can be filled, and what else happens to it, too.
+/// In the namespace of the test.
+constexpr const char* site_addresses[] = {"10.77.0.2", "10.77.0.3", "10.77.0.4"};
+/// Who has the trouble once there are three.
 constexpr size_t victim = 2;
 constexpr size_t disk_bytes = size_t{2} << 30;
 /// Less than a node wants to have, and more than makes it stop.
@@ -41,16 +43,18 @@ struct world {
   tests::test_cluster cluster{&network, {"--allow-target", "10.77.0.0/24"}};
   std::vector<std::string> monitors;
   std::set<std::string> up_since;
+  std::string filler;
 
   world() {
     machine_network::use_resolver(machine_network::address_of_test(), directory / "resolv.conf");
     names.emplace(machine_network::address_of_test(), 53);
-    for (const auto* address : {"10.77.0.2", "10.77.0.3", "10.77.0.4"}) {
+    for (const auto* address : site_addresses) {
       machine_network::add_address(address);
       servers.push_back(std::make_unique<tests::nginx_server>(address));
       servers.back()->start();
     }
-    machine_network::mount_disk(cluster.disk_of(victim), disk_bytes);
+    for (const auto node : {size_t{0}, victim})
+      machine_network::mount_disk(cluster.disk_of(node), disk_bytes);
     cluster.add();
   }
 
@@ -74,7 +78,8 @@ struct world {
         "/api/status-pages",
         object{{"name", "Acme"}, {"slug", "acme"}, {"monitor_ids", ids}, {"is_public", true}});
     BOOST_REQUIRE_MESSAGE(page.status == 201, page.body);
-    BOOST_REQUIRE(eventually(60s, [&] { return values_of("state") == std::set<std::string>{"up"}; }));
+    BOOST_REQUIRE(
+        eventually(60s, [&] { return values_of("state") == std::set<std::string>{"up"}; }));
     up_since = values_of("state_since");
   }
 
@@ -92,11 +97,14 @@ struct world {
   }
   [[nodiscard]] std::string latest_result(const std::string& monitor) {
     const auto shown = cluster.client(0)
-                           .get("/api/monitors/" + monitor +
-                                "/heartbeats?limit=1&include=no_data")
+                           .get("/api/monitors/" + monitor + "/heartbeats?limit=1&include=no_data")
                            .json();
     const auto& beats = shown.at("heartbeats").as_array();
     return beats.empty() ? "" : std::string(beats[0].at("state").as_string());
+  }
+  [[nodiscard]] bool are_all(const std::string& result) {
+    return std::ranges::all_of(monitors,
+                               [&](const auto& one) { return latest_result(one) == result; });
   }
 
   /// Nobody was told anything: no state has changed since the monitors were up, there is no
@@ -114,8 +122,7 @@ struct world {
   void expect_others_to_take_over(const std::string& during, const std::string& cause) {
     const auto begun = std::chrono::steady_clock::now();
     const auto is_moved = [&] {
-      return cluster.member(victim).at("shards") == 0 &&
-             health().find(cause) != std::string::npos;
+      return cluster.member(victim).at("shards") == 0 && health().find(cause) != std::string::npos;
     };
     BOOST_TEST(eventually(move_patience, is_moved), during << ": " << health());
     const auto took = std::chrono::steady_clock::now() - begun;
@@ -123,19 +130,35 @@ struct world {
                               << std::chrono::duration_cast<std::chrono::seconds>(took).count()
                               << " s");
     BOOST_TEST(!is_healthy());
-    const auto is_seen = [&] {
-      return std::ranges::all_of(monitors, [&](const auto& one) {
-        return latest_result(one) == "up";
-      });
-    };
-    BOOST_TEST(eventually(10s, is_seen), during);
+    BOOST_TEST(eventually(10s, [&] { return are_all("up"); }), during);
     expect_calm(during);
   }
 
+  /// The same on a node alone: nobody sees, so there is no data.
+  void expect_no_data(const std::string& during, const std::string& cause) {
+    BOOST_TEST(eventually(move_patience, [&] { return are_all("no_data"); }), during);
+    expect_to_be_named(during, cause);
+  }
+  void expect_to_be_named(const std::string& during, const std::string& cause) {
+    const auto is_named = [&] { return health().find(cause) != std::string::npos; };
+    BOOST_TEST(eventually(move_patience, is_named), during << ": " << health());
+    expect_calm(during);
+  }
+
+  void fill_disk(size_t node) {
+    filler = cluster.disk_of(node) + "/filler";
+    const auto room = std::filesystem::space(cluster.disk_of(node)).available;
+    const auto filled =
+        tests::run({"fallocate", "-l", std::to_string(room - short_of_room_bytes), filler});
+    BOOST_TEST(filled.exit_code == 0, filled.errors);
+  }
+
   void recover() {
+    if (!filler.empty()) std::filesystem::remove(filler);
     network.heal();
-    BOOST_TEST(eventually(120s, [&] { return is_healthy(); }), health());
-    BOOST_TEST(eventually(120s, [&] { return cluster.member(victim).at("shards") != 0; }));
+    BOOST_TEST(eventually(120s, [&] { return is_healthy() && are_all("up"); }), health());
+    BOOST_TEST(
+        eventually(120s, [&] { return cluster.member(cluster.size() - 1).at("shards") != 0; }));
     expect_calm("afterwards");
   }
 };
@@ -150,28 +173,25 @@ BOOST_AUTO_TEST_CASE(a_node_that_cannot_see_takes_no_site_down) {
   world all;
   all.watch_sites();
 
-  // Alone: there is nobody who sees, so there is no data.
-  const auto is_blind = [&] {
-    return std::ranges::all_of(all.monitors, [&](const auto& one) {
-      return all.latest_result(one) == "no_data";
-    });
-  };
   all.network.silence_resolver(0);
-  BOOST_TEST(eventually(30s, is_blind));
-  BOOST_TEST(eventually(10s, [&] {
-    return all.health().find("node-a cannot look up names") != std::string::npos;
-  }), all.health());
-  all.expect_calm("alone without a resolver");
-  all.network.heal();
-  BOOST_TEST(eventually(60s, [&] { return all.is_healthy() && !is_blind(); }), all.health());
-  all.expect_calm("alone, afterwards");
+  all.expect_no_data("alone without a resolver", "node-a cannot look up names");
+  all.recover();
+
+  // Behind the switch, so that the test can still ask.
+  for (const auto* address : site_addresses)
+    all.network.silence(address, 0);
+  all.expect_no_data("alone without an uplink", "node-a reaches hardly any private address");
+  all.recover();
+
+  all.fill_disk(0);
+  all.expect_to_be_named("alone with a full disk", "node-a takes no heartbeats and changes");
+  all.recover();
 
   all.cluster.add();
   all.cluster.add();
   all.cluster.await_whole();
-  BOOST_REQUIRE(eventually(120s, [&] {
-    return all.is_healthy() && all.cluster.member(victim).at("shards") != 0;
-  }));
+  BOOST_REQUIRE(eventually(
+      120s, [&] { return all.is_healthy() && all.cluster.member(victim).at("shards") != 0; }));
 
   all.network.silence_resolver(victim);
   all.expect_others_to_take_over("its resolver is dead", "node-c cannot look up names");
@@ -181,13 +201,8 @@ BOOST_AUTO_TEST_CASE(a_node_that_cannot_see_takes_no_site_down) {
   all.expect_others_to_take_over("its cable is cut", "member node-c unreachable");
   all.recover();
 
-  const auto filler = all.cluster.disk_of(victim) + "/filler";
-  const auto room = std::filesystem::space(all.cluster.disk_of(victim)).available;
-  const auto filled =
-      tests::run({"fallocate", "-l", std::to_string(room - short_of_room_bytes), filler});
-  BOOST_TEST(filled.exit_code == 0, filled.errors);
+  all.fill_disk(victim);
   all.expect_others_to_take_over("its disk is full", "node-c takes no heartbeats and changes");
-  std::filesystem::remove(filler);
   all.recover();
 
   BOOST_TEST(all.cluster.complaints_at_stop() == "");

@@ -7,8 +7,8 @@
 #include "storage/store/cluster/member_store.hpp"
 #include "storage/store/cluster/settings_store.hpp"
 #include "storage/store/cluster/shard_store.hpp"
-#include "storage/store/owned/owned_store.hpp"
 #include "storage/store/monitors/monitor_store.hpp"
+#include "storage/store/owned/owned_store.hpp"
 
 namespace statushive::tests {
 namespace {
@@ -138,7 +138,8 @@ void cluster_simulation::next_write() {
         all_.order_of(body), [this, &machine, id = body.id](const command_result& done) {
           if (!done) return;
           checks_.acknowledged(id);
-          const auto seen = storage::owned_store<incident_template_spec>::find(machine.control().view(), id);
+          const auto seen =
+              storage::owned_store<incident_template_spec>::find(machine.control().view(), id);
           require(seen->has_value(), "who was answered does not see the change");
         });
   });
@@ -337,7 +338,8 @@ void cluster_simulation::check_writes() {
     if (retired_.contains(node->machine().id())) continue;
     const auto view = node->machine().control().view();
     for (const auto& id : checks_.acknowledged()) {
-      require(storage::owned_store<incident_template_spec>::find(view, id)->has_value(), "an acknowledged write is lost");
+      require(storage::owned_store<incident_template_spec>::find(view, id)->has_value(),
+              "an acknowledged write is lost");
     }
   }
 }

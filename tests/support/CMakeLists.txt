@@ -19,10 +19,7 @@ target_compile_definitions(tests_flags INTERFACE BOOST_TEST_DYN_LINK
 add_library(tests_main STATIC test_main.cpp)
 target_link_libraries(tests_main PUBLIC tests_flags PRIVATE statushive_flags statushive_warnings)
 set_target_properties(tests_main PROPERTIES STATUSHIVE_TEST_SOURCES ON)
-target_precompile_headers(
-  tests_main
-  PRIVATE <algorithm> <chrono> <functional> <map> <memory> <optional> <string> <thread> <variant> <vector>
-          <boost/test/unit_test.hpp>)
+target_precompile_headers(tests_main PRIVATE ${STATUSHIVE_STANDARD_HEADERS} <boost/test/unit_test.hpp>)
 
 add_library(tests_support_released STATIC released_files.cpp)
 target_link_libraries(tests_support_released PUBLIC tests_support PRIVATE statushive_warnings tests_flags ZLIB::ZLIB)

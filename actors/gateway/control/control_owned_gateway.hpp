@@ -41,11 +41,10 @@ class control_owned_gateway final : public owned_gateway<Spec> {
     if (services_.is_stopping) return answer(refused_stopping());
     if (auto allowed = require_role(who, role::editor); !allowed) return answer(allowed.failure());
     if (auto sound = validate(spec); !sound) return answer(sound.failure());
-    services_.proposer.propose(
-        who,
-        create_owned<Spec>{services_.proposer.template make_id<id_type>(), who.account,
-                           std::move(spec)},
-        told_to(std::move(answer), decode<resource>));
+    services_.proposer.propose(who,
+                               create_owned<Spec>{services_.proposer.template make_id<id_type>(),
+                                                  who.account, std::move(spec)},
+                               told_to(std::move(answer), decode<resource>));
   }
 
   void update(const caller& who, const id_type& id, changes<Spec> patch,

@@ -53,7 +53,11 @@ result<void> check_content_type(const http::request& request) {
   const auto types = request.all_headers("content-type");
   if (types.empty()) return {};
   const auto type = types.front();
-  if (types.size() == 1 && (is_json_type(type) || is_unchosen_type(type))) return {};
+  // A real form is 415, but at the token route 400, as every bad request there (RFC 6749, 5.2).
+  const bool may_be_json =
+      statushive::trimmed(request.body).starts_with('{') || request.path.starts_with("/auth/");
+  if (types.size() == 1 && (is_json_type(type) || (may_be_json && is_unchosen_type(type))))
+    return {};
   const auto given = types.size() > 1 ? "there twice" : json_value(std::string(type)).summary();
   return error(errc::invalid_argument, std::string(unsupported_media_type),
                "Content-Type is " + given + ", allowed is application/json");

@@ -125,8 +125,8 @@ std::vector<api_route> badge_routes(public_page_gateway& pages) {
     add(name, summary, [=](const http::request&) { return badge_of(make, label, usual); });
   };
   const auto add_windows = [&](const std::string& name, auto make, const char* label,
-                               std::string_view summary) {
-    add_window(name, make, label, "24h", summary);
+                               std::string_view of_day, std::string_view summary) {
+    add_window(name, make, label, "24h", of_day);
     add(name + "/:window", summary, [=](const http::request& request) {
       return badge_of(make, label, request.parameter("window"));
     });
@@ -139,9 +139,12 @@ std::vector<api_route> badge_routes(public_page_gateway& pages) {
              "Draws a monitor's mean response time.");
   // Under the names of Uptime Kuma (server/routers/api-router.js), which are without a window for a
   // day.
-  add_windows("uptime", uptime_badge, "uptime", "Draws a monitor's uptime of a time.");
-  add_windows("ping", response_badge, "ping", "Draws a monitor's mean response time of a time.");
+  add_windows("uptime", uptime_badge, "uptime", "Draws a monitor's uptime of a day.",
+              "Draws a monitor's uptime of a time.");
+  add_windows("ping", response_badge, "ping", "Draws a monitor's ping of a day.",
+              "Draws a monitor's ping of a time.");
   add_windows("avg-response", response_badge, "response",
+              "Draws a monitor's mean response time of a day.",
               "Draws a monitor's mean response time of a time.");
   return routes;
 }

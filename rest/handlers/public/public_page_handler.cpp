@@ -18,16 +18,26 @@ namespace {
 using handler = std::function<void(const api_request&, const answer&)>;
 using page_form = rendered_page::form rendered_page::*;
 
+struct v2_document {
+  std::string_view name;
+  page_form form;
+  std::string_view summary;
+};
+
 /// What Statuspage's API has, by its paths. There are no maintenances here.
-constexpr std::pair<std::string_view, page_form> v2_forms[] = {
-    {"summary.json", &rendered_page::summary},
-    {"status.json", &rendered_page::status},
-    {"components.json", &rendered_page::components},
-    {"incidents.json", &rendered_page::incidents},
-    {"incidents/unresolved.json", &rendered_page::unresolved_incidents},
-    {"scheduled-maintenances.json", &rendered_page::scheduled_maintenances},
-    {"scheduled-maintenances/upcoming.json", &rendered_page::scheduled_maintenances},
-    {"scheduled-maintenances/active.json", &rendered_page::scheduled_maintenances},
+constexpr v2_document v2_forms[] = {
+    {"summary.json", &rendered_page::summary, "Shows a summary as Statuspage does."},
+    {"status.json", &rendered_page::status, "Shows the status as Statuspage does."},
+    {"components.json", &rendered_page::components, "Shows the components as Statuspage does."},
+    {"incidents.json", &rendered_page::incidents, "Shows the incidents as Statuspage does."},
+    {"incidents/unresolved.json", &rendered_page::unresolved_incidents,
+     "Shows open incidents as Statuspage does."},
+    {"scheduled-maintenances.json", &rendered_page::scheduled_maintenances,
+     "Shows maintenances as Statuspage does."},
+    {"scheduled-maintenances/upcoming.json", &rendered_page::scheduled_maintenances,
+     "Shows coming maintenances as Statuspage does."},
+    {"scheduled-maintenances/active.json", &rendered_page::scheduled_maintenances,
+     "Shows running maintenances as Statuspage does."},
 };
 
 constexpr std::string_view html = "text/html; charset=utf-8";
@@ -108,7 +118,7 @@ handler showing(const page_gateways& with, html_answer (*make)(const public_page
 /// Statuspage's clients ask the page's own domain.
 handler showing_v2(const page_gateways& with) {
   return [with](const api_request& request, const answer& to) {
-    for (const auto& [name, form] : v2_forms) {
+    for (const auto& [name, form, summary] : v2_forms) {
       if (request.http.path == "/api/v2/" + std::string(name)) {
         return showing(with, form)(request, to);
       }
@@ -203,16 +213,15 @@ std::vector<api_route> public_page_routes(const page_gateways& with) {
       showing(with, &rendered_page::html));
   add(get, "/api/v2/:document", "Shows the page that has the domain as Statuspage does.", json,
       showing_v2(with));
-  add(get, "/api/v2/:group/:document", "Shows the page that has the domain as Statuspage does.",
-      json, showing_v2(with));
+  add(get, "/api/v2/:group/:document",
+      "Shows a part of the page that has the domain as Statuspage does.", json, showing_v2(with));
   add(get, page, "Shows a status page.", html, showing(with, &rendered_page::html));
   add(get, page + ".json", "Shows a status page as JSON.", json,
       showing(with, &rendered_page::json));
   add(get, page + "/feed.atom", "Shows a status page's incidents as a feed.",
       "application/atom+xml; charset=utf-8", showing(with, &rendered_page::atom));
-  for (const auto& [name, form] : v2_forms) {
-    add(get, page + "/api/v2/" + std::string(name), "Shows a page as Statuspage does.", json,
-        showing(with, form));
+  for (const auto& [name, form, summary] : v2_forms) {
+    add(get, page + "/api/v2/" + std::string(name), summary, json, showing(with, form));
   }
   add(get, page + "/history", "Shows a status page's past incidents.", html,
       showing(with, history_page));

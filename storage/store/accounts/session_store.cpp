@@ -12,7 +12,7 @@ namespace {
 
 constexpr size_t token_hash_bytes = 32;
 /// Builds below this feature_level end the session when a refresh is repeated.
-constexpr uint32_t repeatable_refreshes = 3;
+constexpr uint32_t repeatable_refreshes = 4;
 
 bounded_table by_expiry(table_writer& rows) {
   return {rows, table::sessions_by_expiry, meta_row::session_mark};

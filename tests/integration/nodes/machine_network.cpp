@@ -107,8 +107,12 @@ void machine_network::silence_resolver(size_t machine) const {
   add_rule(machine, "udp sport 53 drop");
 }
 
+void machine_network::silence(const std::string& from, size_t machine) const {
+  add_rule(machine, "ip saddr " + from + " drop");
+}
+
 void machine_network::cut(size_t from, size_t to) const {
-  add_rule(to, "ip saddr " + address(from) + " drop");
+  silence(address(from), to);
 }
 
 void machine_network::isolate(size_t machine) const {

@@ -43,6 +43,8 @@ class machine_network {
   void unplug(size_t machine) const;
   /// No answer of a name server arrives any more.
   void silence_resolver(size_t machine) const;
+  /// Nothing from that address arrives at the machine any more.
+  void silence(const std::string& from, size_t machine) const;
   /// From now on nothing that `from` sends arrives at `to`.
   void cut(size_t from, size_t to) const;
   /// Nothing passes between the machine and the others, in either direction; the test reaches it.

@@ -42,7 +42,9 @@ export async function findOverflow(page) {
 /// What axe-core finds, best practices included.
 export async function judge(page) {
   await page.evaluate(axe);
-  const {violations} = await page.evaluate(() => globalThis.axe.run());
+  // The same rules, without a selector for each element that passes.
+  const violations = await page.evaluate(
+      async () => (await globalThis.axe.run({resultTypes: ['violations']})).violations);
   return violations.map(
       (one) => `axe ${one.id}: ${one.help}: ${one.nodes.slice(0, 3).map((each) => each.html)}`);
 }

@@ -53,7 +53,9 @@ export class Contract {
       const isDeclared =
           Object.keys(response.headers ?? {}).some((one) => one.toLowerCase() === name);
       if (headers.has(name) && !isDeclared) found.push(`${where}: undeclared header ${name}`);
-      if (!headers.has(name) && isDeclared) found.push(`${where}: header ${name} is missing`);
+      // Of those who are known, only who lacks a scope is asked for another token.
+      const isDue = name !== 'www-authenticate' || status !== 403 || body.includes('"scope_missing"');
+      if (!headers.has(name) && isDeclared && isDue) found.push(`${where}: header ${name} is missing`);
     }
     const type = headers.get('content-type')?.split(';')[0];
     const content = response.content ?? {};

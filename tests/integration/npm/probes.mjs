@@ -95,7 +95,7 @@ function wrongRequests(contract, operation, token) {
     add('with what is no JSON', ['invalid_json'], {body: '{'});
     add('with an unknown field', ['unknown_field'], {body: '{"nonsense":1}'});
     add('with the wrong type of body', ['unsupported_media_type'],
-        {headers: {...authorized, 'Content-Type': 'text/plain'}});
+        {headers: {...authorized, 'Content-Type': 'text/csv'}});
     add('with too large a body', ['body_too_large'], {body: `"${'x'.repeat(1 << 20)}"`});
     all.push(...wrongFields(contract, operation).map((one) => ({
                       path, query, headers: json, ...one})));

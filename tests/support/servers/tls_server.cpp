@@ -1,6 +1,7 @@
 #include "tests/support/servers/tls_server.hpp"
 
 #include <array>
+#include <csignal>
 #include <cstdio>
 #include <stdexcept>
 #include <string_view>
@@ -93,6 +94,7 @@ tls_server::tls_server(const options& settings)
               getsockname(listener_, generic, &length) == 0,
           "listen");
   port_ = ntohs(address.sin_port);
+  std::signal(SIGPIPE, SIG_IGN);  // Clients hang up.
   thread_ = std::thread([this] { serve(); });
 }
 

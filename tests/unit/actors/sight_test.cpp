@@ -167,8 +167,8 @@ BOOST_FIXTURE_TEST_CASE(a_site_that_was_found_to_be_down_excuses_no_other, eyes)
 
 BOOST_FIXTURE_TEST_CASE(a_node_that_alone_does_not_reach_its_only_site_is_blind, eyes) {
   BOOST_TEST(!is_blind_after("a.example", down(connect_timeout, "1.1.1.1"), testimony::shared));
-  BOOST_TEST(is_blind_after("a.example", down(connect_timeout, "1.1.1.1"),
-                            testimony::contradicted));
+  BOOST_TEST(
+      is_blind_after("a.example", down(connect_timeout, "1.1.1.1"), testimony::contradicted));
   sees["http://a.example/"] = up("1.1.1.1");
   BOOST_TEST(look_once_more(sense::internet));
   BOOST_TEST(!look_once_more(sense::internet));
@@ -177,8 +177,8 @@ BOOST_FIXTURE_TEST_CASE(a_node_that_alone_does_not_reach_its_only_site_is_blind,
 BOOST_FIXTURE_TEST_CASE(one_site_of_many_that_only_others_reach_blinds_nobody, eyes) {
   know("a.example", "1.1.1.1");
   know("b.example", "1.1.1.2");
-  BOOST_TEST(!is_blind_after("c.example", down(connect_timeout, "1.1.1.3"),
-                             testimony::contradicted));
+  BOOST_TEST(
+      !is_blind_after("c.example", down(connect_timeout, "1.1.1.3"), testimony::contradicted));
 }
 
 BOOST_FIXTURE_TEST_CASE(the_only_name_that_was_found_before_and_now_is_not_blinds, eyes) {

@@ -149,14 +149,14 @@ BOOST_FIXTURE_TEST_CASE(an_event_that_overtakes_the_answer_moves_the_standing, f
 BOOST_FIXTURE_TEST_CASE(a_fenced_proposal_is_made_again_when_the_standing_has_changed, fixture) {
   const auto wanted = propose_down();
   BOOST_TEST(!tracker.on_answered(wanted.token, transition_outcome::fenced).has_value());
-  (void)tracker.on_standing({monitor_state::pending, 9, start + 2h, failure_reason::none});
+  (void)tracker.on_standing({monitor_state::pending, 9, start + 4min, failure_reason::none});
   const auto again = tracker.reconsider();
   BOOST_TEST_REQUIRE(again.has_value());
   BOOST_TEST((again->to == monitor_state::down));
   BOOST_TEST(again->from_version == 9U);
   BOOST_TEST((again->reason == failure_reason::connect_refused));
   BOOST_TEST((again->evidence == beat_of(check_result::down)));
-  BOOST_TEST((again->at == start + 2h));  // Not before the standing that it ends.
+  BOOST_TEST((again->at == start + 4min));  // Not before the standing that it ends.
   BOOST_TEST(!tracker.reconsider().has_value());
 }
 

@@ -211,9 +211,9 @@ BOOST_AUTO_TEST_CASE(accepted_statuses_are_statuses_and_ranges) {
 }
 
 BOOST_AUTO_TEST_CASE(a_range_accepts_its_ends_and_what_is_between) {
-  for (const uint16_t status : {200, 250, 299, 301})
+  for (const auto status : std::vector<uint16_t>{200, 250, 299, 301})
     BOOST_TEST(accepts("200-299, 301", status), status);
-  for (const uint16_t status : {199, 300, 302, 404})
+  for (const auto status : std::vector<uint16_t>{199, 300, 302, 404})
     BOOST_TEST(!accepts("200-299, 301", status), status);
 }
 

@@ -1,5 +1,4 @@
 #include <array>
-#include <csignal>
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
@@ -32,7 +31,6 @@ constexpr hours day{24};
 /// An authority that the engine trusts, and servers with certificates of it.
 struct trusted_world {
   trusted_world() {
-    std::signal(SIGPIPE, SIG_IGN);  // Of the test's server, whose clients hang up.
     root.save(directory / "ca.pem");
     settings.ca_file = directory / "ca.pem";
   }

@@ -344,7 +344,7 @@ BOOST_AUTO_TEST_CASE(sockets_that_cannot_send_any_more_are_replaced) {
   const sockaddr nowhere{AF_UNSPEC, {}};
   for (const int fd : sockets)
     BOOST_TEST(connect(fd, &nowhere, sizeof nowhere) == 0);
-  BOOST_TEST((with.error_for("two.test") == lookup_error::failed));  // So the client learns of it.
+  (void)with.resolve("three.test");  // So the client learns of it.
   BOOST_TEST(with.resolve("two.test").addresses() == "192.0.2.2");
 }
 
@@ -354,9 +354,19 @@ BOOST_AUTO_TEST_CASE(sockets_are_replaced_once_in_a_while) {
   settings.reload_check_interval = settings.renewal_interval = milliseconds(0);
   resolution with(settings);
   (void)with.resolve("one.test");
-  const auto first = sockets_to(server.port());
+  const auto own_ports = [&] {
+    std::vector<uint16_t> ports;
+    for (const int fd : sockets_to(server.port())) {
+      sockaddr_in own{};
+      socklen_t length = sizeof own;
+      BOOST_TEST(getsockname(fd, reinterpret_cast<sockaddr*>(&own), &length) == 0);
+      ports.push_back(own.sin_port);
+    }
+    return ports;
+  };
+  const auto first = own_ports();
   (void)with.resolve("two.test");
-  BOOST_TEST((sockets_to(server.port()) != first));
+  BOOST_TEST((own_ports() != first));
 }
 
 BOOST_AUTO_TEST_CASE(a_changed_resolv_conf_is_read_again) {

@@ -76,7 +76,7 @@ struct fixture : tests::gateway_fixture {
   storage::disk_space space{100, [this] { return free_bytes; }};
   std::vector<cluster::link::peer_statistics> peers;
   control_cluster_gateway gateway{
-      *services, space, self.id, "0.1.0", {nullptr, [this] { return peers; }}};
+      *services, space, self.id, "0.1.0", {nullptr, [this] { return peers; }, {}}};
   answers<cluster_report> report;
   answers<std::vector<member_report>> members;
   answers<shard_report> moved;

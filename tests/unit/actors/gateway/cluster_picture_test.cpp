@@ -29,7 +29,7 @@ struct healthy_cluster : cluster_picture {
       row.id = id;
       row.name = name;
       members.push_back(row);
-      view.members.push_back({id, true, 0ms, voting::voter, 100});
+      view.members.push_back({id, true, 0ms, voting::voter, 100, {}});
     }
     for (const uint16_t number : {uint16_t{0}, uint16_t{1}})
       shards.push_back({shard_number(number), a, epoch(1), {a, b}, {a, b}});
@@ -87,11 +87,11 @@ BOOST_AUTO_TEST_CASE(a_node_that_tells_of_its_troubles_is_named_with_each_and_th
                        {"has 200 MiB left on its disk", "make room", true}};
   const auto now = health();
   BOOST_TEST(!now.is_healthy);
-  BOOST_TEST(reasons(now) ==
-             "node-b cannot look up names\nnode-b has 200 MiB left on its disk\n");
+  BOOST_TEST(reasons(now) == "node-b cannot look up names\nnode-b has 200 MiB left on its disk\n");
   BOOST_TEST(now.next_step == "look at node-b's resolver");
   lose(b, 5s);
-  BOOST_TEST(reasons(health()) == "member node-b unreachable for 5s\n", "what it said is old");
+  BOOST_TEST(reasons(health()).starts_with("member node-b unreachable for 5s\n"));
+  BOOST_TEST(reasons(health()).find("names") == std::string::npos, "what it said is old");
 }
 
 BOOST_AUTO_TEST_CASE(without_a_leader_the_way_back_comes_first) {

@@ -68,8 +68,8 @@ struct fixture : tests::gateway_fixture {
   static std::string event_text(const event_position& at, const event& what) {
     return "id: " + at.str() + "\nevent: " + std::string(name_of(what.body)) + "\n\n";
   }
-  gateways all{{control, database, readers, nullptr, nullptr, keeper, pages, space, *key, self.id,
-                "0.1.0", time, random, event_text}};
+  gateways all{{control, database, readers, nullptr, nullptr, nullptr, keeper, pages, space, *key,
+                self.id, "0.1.0", time, random, event_text}};
 };
 
 }  // namespace
@@ -189,8 +189,8 @@ BOOST_AUTO_TEST_CASE(stop_answers_what_waits_and_what_comes_later_and_may_come_t
 
 BOOST_AUTO_TEST_CASE(a_node_without_a_cluster_yet_has_gateways_that_know_nobody) {
   tests::memory_control_plane empty;
-  gateways early{{empty, database, readers, nullptr, nullptr, keeper, pages, space, *key, self.id,
-                  "0.1.0", time, random, event_text}};
+  gateways early{{empty, database, readers, nullptr, nullptr, nullptr, keeper, pages, space, *key,
+                  self.id, "0.1.0", time, random, event_text}};
   BOOST_TEST(early.settings().current() == nullptr);
   BOOST_TEST(!early.sessions().identify("shk_").has_value());
   BOOST_TEST(early.cluster().readiness().failure().reason() == "no_leader");

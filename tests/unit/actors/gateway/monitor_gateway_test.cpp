@@ -332,6 +332,16 @@ BOOST_AUTO_TEST_CASE(a_patch_changes_what_it_names) {
   BOOST_TEST((*find_monitor(control.view(), subject.id).value() == changed.monitor));
 }
 
+BOOST_AUTO_TEST_CASE(a_patch_may_repeat_the_type_but_not_change_it) {
+  const auto subject = make_monitor("Site");
+  monitor_patch patch;
+  patch[&monitor_spec::type] = monitor_type::http;
+  BOOST_TEST(update(subject, patch).reason() == "");
+  patch[&monitor_spec::type] = monitor_type::tcp;
+  patch[&monitor_spec::url] = "tcp://example.com:22";
+  BOOST_TEST(update(subject, patch).at(0).failure().field() == "type");
+}
+
 BOOST_AUTO_TEST_CASE(a_patch_is_judged_by_the_spec_that_it_makes) {
   const auto subject = make_monitor("Site");
   monitor_patch patch;

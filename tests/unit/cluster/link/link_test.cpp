@@ -173,7 +173,7 @@ struct fixture {
 
 struct three_nodes : fixture {
   three_nodes() {
-    for (const uint64_t id : {2, 3, 4})
+    for (const uint64_t id : {2U, 3U, 4U})
       start(id);
     connect();
   }
@@ -326,7 +326,7 @@ BOOST_AUTO_TEST_CASE(members_that_do_not_answer_hold_up_nobody_and_cost_nothing)
   introduce(deaf);
   start(5);
   introduce(deaf);
-  for (const uint64_t id : {2, 3, 4})
+  for (const uint64_t id : {2U, 3U, 4U})
     BOOST_TEST(is_up(*nodes[id], 5));
   check_links();
   const busy_time used;

@@ -54,7 +54,7 @@ BOOST_AUTO_TEST_CASE(every_pair_gets_one_connection_that_the_lower_id_dials) {
 BOOST_AUTO_TEST_CASE(a_node_that_comes_back_is_connected_soon_whoever_dials) {
   start({2, 3});
   world.run(1s);
-  for (const uint64_t id : {2, 3}) {
+  for (const uint64_t id : {2U, 3U}) {
     const uint64_t other = 5 - id;
     world.kill(id);
     world.run(60s);
@@ -71,7 +71,7 @@ BOOST_AUTO_TEST_CASE(a_node_that_comes_back_is_connected_soon_whoever_dials) {
 BOOST_AUTO_TEST_CASE(a_member_that_is_removed_hears_it_at_once) {
   start({2, 3, 4});
   world.run(1s);
-  for (const uint64_t id : {2, 3, 4})
+  for (const uint64_t id : {2U, 3U, 4U})
     (void)told(id);
   world.set_peers(3, {2, 3});
   world.run(1s);
@@ -83,7 +83,7 @@ BOOST_AUTO_TEST_CASE(a_member_that_is_removed_hears_it_at_once) {
 
 BOOST_AUTO_TEST_CASE(a_member_that_was_away_when_it_was_removed_hears_it_when_it_comes_back) {
   // Both the one that dials and the one that is dialled.
-  for (const uint64_t removed : {2, 4}) {
+  for (const uint64_t removed : {2U, 4U}) {
     start({2, 3, 4});
     world.run(1s);
     world.kill(removed);
@@ -110,7 +110,7 @@ BOOST_AUTO_TEST_CASE(nodes_that_were_removed_before_this_one_started_hear_it_too
 
 BOOST_AUTO_TEST_CASE(a_member_that_is_not_known_yet_is_heard_all_the_same) {
   // Whoever was away gets the log from a leader that joined meanwhile.
-  for (const uint64_t newcomer : {2, 3}) {
+  for (const uint64_t newcomer : {2U, 3U}) {
     const uint64_t away = 5 - newcomer;
     world.start(newcomer);
     world.start(away);
@@ -162,7 +162,7 @@ BOOST_AUTO_TEST_CASE(of_two_processes_with_one_identity_the_later_start_keeps_th
 
 BOOST_AUTO_TEST_CASE(members_that_cannot_be_reached_hold_up_nobody) {
   world.black_holes = {4, 5};
-  for (const uint64_t id : {2, 3})
+  for (const uint64_t id : {2U, 3U})
     world.start(id);
   world.introduce({2, 3, 4, 5, 6});
   world.run(100ms);
@@ -179,7 +179,7 @@ BOOST_AUTO_TEST_CASE(members_that_cannot_be_reached_hold_up_nobody) {
 BOOST_AUTO_TEST_CASE(a_stopped_peer_is_noticed_and_its_own_pause_blames_nobody) {
   start({2, 3, 4});
   world.run(1s);
-  for (const uint64_t id : {2, 3, 4})
+  for (const uint64_t id : {2U, 3U, 4U})
     (void)told(id);
   world[3].is_running = false;
   world.run(2s);
@@ -216,7 +216,7 @@ BOOST_AUTO_TEST_CASE(strangers_are_few_and_do_not_keep_members_out) {
 BOOST_AUTO_TEST_CASE(a_stop_is_told_to_all) {
   start({2, 3, 4});
   world.run(1s);
-  for (const uint64_t id : {2, 3, 4})
+  for (const uint64_t id : {2U, 3U, 4U})
     (void)told(id);
   world[3].board.stop(world.now);
   BOOST_TEST((told(3) == calls{"down 2 stopping", "down 4 stopping"}));

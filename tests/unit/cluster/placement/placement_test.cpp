@@ -125,7 +125,7 @@ std::set<node_id> gone_from(const std::set<node_id>& before, const std::set<node
 template <class Check>
 void for_each_cluster(Check check) {
   for (size_t count = 1; count <= 7; ++count) {
-    for (const size_t zones : {1, 2, 3}) {
+    for (const size_t zones : {1U, 2U, 3U}) {
       for (const uint8_t copies : {uint8_t{1}, uint8_t{2}, uint8_t{3}}) {
         BOOST_TEST_CONTEXT(count << " nodes, " << zones << " zones, " << int{copies} << " copies") {
           world w(count, zones);

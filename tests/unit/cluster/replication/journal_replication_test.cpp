@@ -264,7 +264,7 @@ BOOST_AUTO_TEST_CASE(nodes_with_a_long_past_tell_it_in_parts) {
   for (const auto& at : synced)
     nodes.at(1).journal.put(at, {});
   nodes.at(1).replication->synced(synced);
-  for (const uint64_t number : {1, 2}) {
+  for (const uint64_t number : {1U, 2U}) {
     for (const auto& row : rows)
       nodes.at(number).replication->assign(row, nodes.now());
   }

@@ -15,7 +15,7 @@ namespace {
 /// Node 1 has no heartbeats; nodes 2 and 3 have them, in hours that are sealed and in open ones.
 struct fixture : reading_nodes {
   fixture() : reading_nodes(3) {
-    for (const uint64_t number : {2, 3}) {
+    for (const uint64_t number : {2U, 3U}) {
       auto& database = *at(number).database;
       append_next(database, up_from(1, 60, 1600));
       append_next(database, {down_at(1, 1601), no_data(1602)});

@@ -25,7 +25,9 @@ std::vector<std::string> split(const std::string& text, char separator) {
 /// The values of a pattern's `:names` in a path, or nothing when they differ.
 std::optional<http::name_values> match(const std::string& pattern, const std::string& path) {
   const auto wanted = split(pattern, '/');
-  const auto given = split(path, '/');
+  auto given = split(path, '/');
+  // As for the router, a last slash makes no difference.
+  if (given.size() == wanted.size() + 1 && given.back().empty()) given.pop_back();
   if (wanted.size() != given.size()) return {};
   http::name_values parameters;
   for (size_t i = 0; i < wanted.size(); ++i) {
@@ -92,20 +94,13 @@ api_fixture::api_fixture() {
 }
 
 rest::api_gateways api_fixture::gateways() {
-  return {monitors,
-          history,
-          incidents,
-          std::apply([](auto&... each) { return owned_gateways(each...); }, owned),
-          status_pages,
-          sessions,
-          users,
-          api_keys,
-          settings,
-          audit,
-          cluster,
-          storage,
-          backups,
-          public_pages,
+  return {monitors,     history,
+          incidents,    std::apply([](auto&... each) { return owned_gateways(each...); }, owned),
+          status_pages, sessions,
+          users,        api_keys,
+          settings,     audit,
+          cluster,      storage,
+          backups,      public_pages,
           events};
 }
 

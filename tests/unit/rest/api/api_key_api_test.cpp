@@ -116,7 +116,7 @@ BOOST_AUTO_TEST_CASE(keys_are_listed_in_pages) {
   BOOST_TEST(status_at(std::string(all) + "?limit=100&offset=3") == 200);
   BOOST_TEST(api_keys.query.limit == 100);
   BOOST_TEST(api_keys.query.offset == 3);
-  for (const auto* query : {"?limit=0", "?limit=101", "?offset=-1", "?name=n"}) {
+  for (const auto* query : {"?limit=0", "?limit=101", "?offset=-1", "?title=n"}) {
     BOOST_TEST(status_at(std::string(all) + query) == 400, query);
   }
 }

@@ -217,7 +217,7 @@ BOOST_AUTO_TEST_CASE(the_gateway_learns_who_asks_and_from_where) {
 }
 
 BOOST_AUTO_TEST_CASE(a_malformed_id_is_not_found_whatever_the_body_is) {
-  for (const std::string id : {"1", "x", "0190A6F0-0000-7000-8000-000000000001", "%00", "",
+  for (const std::string id : {"1", "x", "0190G6F0-0000-7000-8000-000000000001", "%00", "",
                                "0190a6f0-0000-7000-8000-0000000000011"}) {
     for (const auto method : {get, put, del}) {
       const auto answer = call(method, "/api/monitors/" + id, {.body = "not json"});

@@ -231,12 +231,10 @@ BOOST_AUTO_TEST_CASE(of_two_limits_the_answer_tells_the_tighter_one) {
 
 BOOST_AUTO_TEST_CASE(the_source_is_found_behind_trusted_proxies_only) {
   const std::vector<cidr> proxies = {cidr::parse("10.0.0.0/8").value()};
-  routes = rest::api_routes(
-      gateways(),
-      {.limits = limits,
-       .trusted_proxies = proxies,
-       .metrics = [] { return std::string("x 1\n"); },
-       .log = [](std::string_view, std::string_view) {}});
+  routes = rest::api_routes(gateways(), {.limits = limits,
+                                         .trusted_proxies = proxies,
+                                         .metrics = [] { return std::string("x 1\n"); },
+                                         .log = [](std::string_view, std::string_view) {}});
   const auto source = [&](const std::string& peer) {
     (void)call(post, token_target,
                {.token = "",

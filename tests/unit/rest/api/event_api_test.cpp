@@ -87,14 +87,14 @@ BOOST_AUTO_TEST_CASE(what_the_gateway_refuses_is_an_ordinary_answer) {
 
 BOOST_AUTO_TEST_CASE(an_event_shows_the_resource_as_its_own_routes_do) {
   auto changed = sample_monitor().monitor;
-  BOOST_TEST(is_golden("event_monitor_updated", data_of(monitor_updated{changed})));
+  BOOST_TEST(is_golden("events/monitor_updated", data_of(monitor_updated{changed})));
   monitor_transitioned transition;
   transition.id = changed.id;
   transition.from = monitor_state::up;
   transition.to = {monitor_state::down, 4, from_ms(1'700'000'000'000),
                    failure_reason::response_timeout};
-  BOOST_TEST(is_golden("event_monitor_transitioned", data_of(transition)));
-  BOOST_TEST(is_golden("event_monitor_deleted", data_of(monitor_deleted{changed.id, {}})));
+  BOOST_TEST(is_golden("events/monitor_transitioned", data_of(transition)));
+  BOOST_TEST(is_golden("events/monitor_deleted", data_of(monitor_deleted{changed.id, {}})));
   incident opened;
   opened.id = incident_id::parse(sample_id).value();
   opened.spec.title = "Two\nlines";
@@ -103,19 +103,19 @@ BOOST_AUTO_TEST_CASE(an_event_shows_the_resource_as_its_own_routes_do) {
   update.incident = opened.id;
   update.message = "We look into it.";
   update.created_at = opened.created_at;
-  BOOST_TEST(is_golden("event_incident_created", data_of(incident_created{opened, update})));
-  BOOST_TEST(is_golden("event_incident_updated", data_of(incident_updated{opened, {}})));
+  BOOST_TEST(is_golden("events/incident_created", data_of(incident_created{opened, update})));
+  BOOST_TEST(is_golden("events/incident_updated", data_of(incident_updated{opened, {}})));
   status_page page;
   page.id = status_page_id::parse(sample_id).value();
   page.spec.name = "Status";
   page.spec.slug = "status";
   page.spec.password_hash = "hidden";
-  BOOST_TEST(is_golden("event_status_page_created", data_of(status_page_created{page})));
+  BOOST_TEST(is_golden("events/status_page_created", data_of(status_page_created{page})));
   BOOST_TEST(
-      is_golden("event_status_page_deleted", data_of(status_page_deleted{page.id, "status"})));
+      is_golden("events/status_page_deleted", data_of(status_page_deleted{page.id, "status"})));
   shard assigned;
   assigned.owner = node_id(uint64_t{7} << 32);
-  BOOST_TEST(is_golden("event_shard_assigned", data_of(shard_assigned{assigned})));
+  BOOST_TEST(is_golden("events/shard_assigned", data_of(shard_assigned{assigned})));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

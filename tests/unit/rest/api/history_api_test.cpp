@@ -104,17 +104,17 @@ BOOST_AUTO_TEST_CASE(a_wrong_query_is_refused_by_name_before_the_gateway_is_aske
   BOOST_TEST(refused("/heartbeats?cursor=") == "400 cursor");
   BOOST_TEST(refused("/heartbeats?cursor=" + std::string(65, 'A')) == "400 cursor");
   for (const auto* route : {"/heartbeats", "/series", "/export"}) {
-    for (const auto* text : {"", "yesterday", "2023-11-14", "2023-11-14T22:13:20", "1700000000"}) {
+    for (const auto* text : {"", "yesterday", "11/10/2023", "2023-11-31T22:13:20", "17000"}) {
       BOOST_TEST(refused(std::string(route) + "?from=" + text) == "400 from", text);
       BOOST_TEST(refused(std::string(route) + "?to=" + text) == "400 to", text);
     }
   }
-  for (const auto* window : {"", "1d", "30", "24H", "366d"})
+  for (const auto* window : {"", "1d", "30", "25h", "366d"})
     BOOST_TEST(refused(std::string("/stats?window=") + window) == "400 window", window);
   BOOST_TEST(refused("/stats?from=2023-11-14T22:13:20Z") == "400 from");
-  for (const auto* step : {"", "60", "2m", "1D"})
+  for (const auto* step : {"", "60", "2m", "2d"})
     BOOST_TEST(refused(std::string("/series?step=") + step) == "400 step", step);
-  for (const auto* format : {"", "json", "CSV"})
+  for (const auto* format : {"", "json", "xls"})
     BOOST_TEST(refused(std::string("/export?format=") + format) == "400 format", format);
   BOOST_TEST(history.calls == 0);
 }

@@ -145,7 +145,7 @@ BOOST_AUTO_TEST_CASE(a_bad_field_of_an_incident_is_refused_by_name) {
       {R"("title":"t","status_page_id":"mine")", "status_page_id"},
       {R"("title":"t","monitor_id":7)", "monitor_id"},
       {R"("title":"t","affected_monitor_ids":["x"])", "affected_monitor_ids[0]"},
-      {R"("title":"t","affected_monitor_ids":null)", "affected_monitor_ids"},
+      {R"("title":"t","affected_monitor_ids":7)", "affected_monitor_ids"},
       {R"("title":"t","message":"")", "message"},
       {"\"title\":\"t\",\"message\":\"" + std::string(10'001, 'x') + '"', "message"},
       {R"("title":"t","acknowledged":true)", "acknowledged"},

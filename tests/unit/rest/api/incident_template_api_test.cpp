@@ -49,7 +49,7 @@ BOOST_AUTO_TEST_CASE(a_bad_field_of_a_template_is_refused_by_name) {
       {R"("title":"t")", "name"},
       {R"("name":"n")", "title"},
       {R"("name":"n","title":"")", "title"},
-      {R"("name":"n","title":"t","message":"")", "message"},
+      {R"("name":"n","title":"t","message":7)", "message"},
       {R"("name":"n","title":"t","severity":"worst")", "severity"},
       {R"("name":"n","title":"t","created_at":null)", "created_at"},
       {R"("name":"n","title":"t","monitor_id":null)", "monitor_id"}};
@@ -63,7 +63,8 @@ BOOST_AUTO_TEST_CASE(a_bad_field_of_a_template_is_refused_by_name) {
 BOOST_AUTO_TEST_CASE(templates_are_listed_shown_changed_and_deleted) {
   auto without_message = sample_template();
   without_message.spec.message.clear();
-  incident_templates.list_answer = owned_list<incident_template_spec>{{sample_template(), without_message}, 12};
+  incident_templates.list_answer =
+      owned_list<incident_template_spec>{{sample_template(), without_message}, 12};
   incident_templates.one_answer = sample_template();
   incident_templates.remove_answer = result<void>();
   BOOST_TEST(

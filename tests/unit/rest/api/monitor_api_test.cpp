@@ -40,7 +40,7 @@ BOOST_AUTO_TEST_CASE(a_new_monitor_has_what_the_body_says) {
                             .opens_incidents = false,
                             .incident_severity = incident_severity::critical,
                             .confirmations = 3,
-                            .tags = {}};
+                            .tags = {}, .send = {}, .expect = {}};
   BOOST_TEST((draft.spec == wanted));
 }
 
@@ -65,10 +65,9 @@ BOOST_AUTO_TEST_CASE(several_statuses_may_be_accepted) {
 BOOST_AUTO_TEST_CASE(a_bad_field_is_refused_by_name_in_both_creation_and_change) {
   const std::map<std::string, std::string> cases = {
       {R"("interval_secnds":60)", "interval_secnds"},
-      {R"("interval_seconds":"60")", "interval_seconds"},
+      {R"("interval_seconds":"sixty")", "interval_seconds"},
       {R"("interval_seconds":0)", "interval_seconds"},
       {R"("interval_seconds":86401)", "interval_seconds"},
-      {R"("interval_seconds":null)", "interval_seconds"},
       {R"("timeout_ms":999)", "timeout_ms"},
       {R"("timeout_ms":60001)", "timeout_ms"},
       {R"("expected_status":99)", "expected_status"},
@@ -80,14 +79,11 @@ BOOST_AUTO_TEST_CASE(a_bad_field_is_refused_by_name_in_both_creation_and_change)
       {R"("retry_interval_seconds":0)", "retry_interval_seconds"},
       {R"("confirm":-1)", "confirm"},
       {R"("confirm":5)", "confirm"},
-      {R"("confirm":null)", "confirm"},
-      {R"("opens_incidents":null)", "opens_incidents"},
       {R"("incident_severity":"grave")", "incident_severity"},
       {R"("method":"PUT")", "method"},
-      {R"("method":"get")", "method"},
-      {R"("type":"tcp")", "type"},
-      {R"("active":"yes")", "active"},
-      {R"("active":null)", "active"},
+      {R"("method":"got")", "method"},
+      {R"("type":"telex")", "type"},
+      {R"("active":"maybe")", "active"},
       {R"("id":"x")", "id"},
       {R"("created_at":"2026-01-01T00:00:00.000Z")", "created_at"},
       {R"("last_status":"up")", "last_status"},
@@ -104,7 +100,17 @@ BOOST_AUTO_TEST_CASE(a_bad_field_is_refused_by_name_in_both_creation_and_change)
       BOOST_TEST(member_of(answer, "field") == field, answer.body);
     }
   }
+  for (const std::string field : {"interval_seconds", "confirm", "opens_incidents", "active"})
+    BOOST_TEST(status_and_field(put_to(one, "{\"" + field + "\":null}")) == "400 " + field);
   BOOST_TEST(monitors.calls == 0);
+}
+
+BOOST_AUTO_TEST_CASE(a_tcp_address_implies_its_type_and_its_texts_are_taken_to_the_letter) {
+  monitors.change_answer = sample_monitor();
+  const auto body = R"({"name":"Cache","url":" tcp://example.com:6379","send":" PING\r\n"})";
+  BOOST_TEST(post_to("/api/monitors", body).status == 201);
+  BOOST_TEST((monitors.draft.spec.type == monitor_type::tcp));
+  BOOST_TEST(monitors.draft.spec.send == " PING\r\n");
 }
 
 BOOST_AUTO_TEST_CASE(names_and_urls_are_bounded_in_characters) {
@@ -132,7 +138,7 @@ BOOST_AUTO_TEST_CASE(a_creation_needs_name_and_url) {
 
 BOOST_AUTO_TEST_CASE(a_change_touches_only_what_the_body_names) {
   monitors.change_answer = sample_monitor();
-  BOOST_TEST(put_to(one, R"({"active":false,"timeout_ms":2000,"type":"http"})").status == 200);
+  BOOST_TEST(put_to(one, R"({"active":false,"timeout_ms":2000})").status == 200);
   monitor_patch wanted;
   wanted[&monitor_spec::active] = false;
   wanted[&monitor_spec::timeout] = std::chrono::milliseconds(2000);
@@ -160,7 +166,7 @@ BOOST_AUTO_TEST_CASE(lists_are_paged_within_bounds) {
   const std::map<std::string, std::string> bad = {
       {"limit=0", "limit"},         {"limit=101", "limit"},       {"limit=-1", "limit"},
       {"limit=", "limit"},          {"limit=1&limit=1", "limit"}, {"offset=-1", "offset"},
-      {"offset=1000001", "offset"}, {"active=1", "active"},       {"activ=true", "activ"}};
+      {"offset=1000001", "offset"}, {"active=2", "active"},       {"activ=true", "activ"}};
   for (const auto& [query, name] : bad) {
     const auto refused = get_from("/api/monitors?" + query);
     BOOST_TEST(refused.status == 400, query);
@@ -209,7 +215,8 @@ BOOST_AUTO_TEST_CASE(a_monitor_that_the_plan_paused_says_why) {
   paused.monitor.spec.active = false;
   paused.monitor.is_paused_by_plan = true;
   monitors.change_answer = paused;
-  BOOST_TEST(put_to(one, "{}").body.find(R"("active":false,"paused_reason":"plan_limit",)") !=
+  BOOST_TEST(put_to(one, "{}").body.find(
+                 R"("active":false,"accepted_statuses":"200-299","paused_reason":"plan_limit",)") !=
              std::string::npos);
 }
 

@@ -123,9 +123,9 @@ BOOST_AUTO_TEST_CASE(a_bad_field_of_a_page_is_refused_by_name) {
   const std::map<std::string, std::string> cases = {
       {R"("slug":"my-status")", "name"},
       {R"("name":"n","slug":"ab")", "slug"},
-      {R"("name":"n","slug":null)", "slug"},
+      {R"("name":"n","slug":7)", "slug"},
       {R"("name":"n","theme":"blue")", "theme"},
-      {R"("name":"n","is_public":1)", "is_public"},
+      {R"("name":"n","is_public":2)", "is_public"},
       {R"("name":"n","monitor_ids":["x"])", "monitor_ids[0]"},
       {"\"name\":\"n\",\"monitor_ids\":[\"" + id + "\",\"" + id + "\"]", "monitor_ids[1]"},
       {R"("name":"n","groups":{})", "groups"},

@@ -364,7 +364,7 @@ BOOST_AUTO_TEST_CASE(the_address_of_the_server_is_left_open_where_it_belongs) {
        {sample_documents().docs_en, sample_documents().docs_fr, sample_documents().llms_txt}) {
     BOOST_TEST(text.find(origin_mark) != std::string::npos);
   }
-  BOOST_TEST(sample_documents().openapi_json.find(origin_mark) == std::string::npos);
+  BOOST_TEST(sample_documents().openapi_json.find(origin_mark) != std::string::npos);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

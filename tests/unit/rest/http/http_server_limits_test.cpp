@@ -229,15 +229,17 @@ BOOST_AUTO_TEST_CASE(above_the_cap_of_busy_connections_new_ones_are_closed) {
   bounds.connections_max = 3;
   test_server serving(bounds);
   const auto clients = served_clients(serving, 3);
-  for (const auto& client : clients)
-    client->send(get("/hold"));
-  BOOST_REQUIRE(eventually(5s, [&] { return serving.held().size() == 3; }));
+  for (size_t i = 0; i < clients.size(); ++i) {
+    clients[i]->send(get("/hold"));
+    BOOST_REQUIRE(eventually(5s, [&] { return serving.held().size() == i + 1; }));
+  }
   raw_http refused(serving.port());
   BOOST_TEST(refused.has_closed());
   BOOST_TEST(serving.server().counters().refused_connections == 1u);
   serving.held()[0].send(text("done"));
   BOOST_TEST(clients[0]->receive().body == "done");
   clients[0]->close();
+  BOOST_TEST(eventually(5s, [&] { return serving.server().counters().connections == 2; }));
   BOOST_TEST(
       eventually(5s, [&] { return raw_http(serving.port()).exchange(get("/")).status == 200; }));
   BOOST_TEST(serving.server().counters().replaced_connections == 0u);

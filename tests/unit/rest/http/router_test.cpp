@@ -18,9 +18,8 @@ class table {
   explicit table(std::vector<std::pair<method, std::string>> patterns) {
     std::vector<route> routes;
     for (auto& [m, pattern] : patterns) {
-      routes.push_back({m, pattern, [this, pattern = pattern](const request&, const responder&) {
-                          hit_ = pattern;
-                        }});
+      routes.push_back(
+          {m, pattern, [this, own = pattern](const request&, const responder&) { hit_ = own; }});
     }
     auto compiled = router::compile(std::move(routes));
     BOOST_REQUIRE(compiled.has_value());

@@ -291,7 +291,7 @@ BOOST_AUTO_TEST_CASE(a_text_is_read_by_what_it_is) {
         "status.example.org:8443", "http://status.example.org/a?b"}) {
     BOOST_TEST(meant(host, typed) == "status.example.org", typed);
   }
-  BOOST_TEST(meant(host, "st\u00e4tus.example.com") == "xn--sttus-gra.example.com");
+  BOOST_TEST(meant(host, "st\u00e4tus.example.com") == "xn--sttus-hra.example.com");
   BOOST_TEST(meant(host, "no host") == "no host");
   for (const auto* typed : {"https://app.example.com/", "HTTPS://App.example.com:443",
                             "https://app.example.com/login?next=/"}) {

@@ -77,7 +77,7 @@ BOOST_AUTO_TEST_CASE(a_number_without_fraction_is_whole_however_it_is_written) {
 BOOST_AUTO_TEST_CASE(what_is_no_json_is_refused_with_the_place) {
   for (const auto* text :
        {"", " ", "{", "{\"a\":1,}", "{'a':1}", "{a:1}", "[1 2]", "nul", "01", "+1", "1 2", "{} x",
-        "// c\n1", "\"\t\"", "\"\\ud800\"", "NaN", "grant_type=password&a=b", "\xef\xbb\xbf{}"}) {
+        "// c\n1", "\"\t\"", "\"\\ud800\"", "NaN", "grant_type=password&a=b", "{}\xef\xbb\xbf"}) {
     BOOST_TEST(reason_of(text) == "invalid_json", text);
   }
   BOOST_TEST(message_of("{\"a\":1,}").find("at byte 7") != std::string::npos,

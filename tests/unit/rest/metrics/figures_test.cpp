@@ -81,7 +81,7 @@ std::map<std::string, double> samples_of(const figure_list& all) {
   for (const auto& [name, family] : all.families()) {
     for (const auto& [labels, value] : family.samples) {
       const auto* counts = std::get_if<histogram::snapshot>(&value);
-      samples[std::string(name) + ' ' + (labels.empty() ? "" : labels.back().second)] =
+      samples[std::string(name) + ' ' + (labels.empty() ? "" : labels.back().second)] +=
           counts != nullptr ? static_cast<double>(counts->count()) : std::get<double>(value);
     }
   }

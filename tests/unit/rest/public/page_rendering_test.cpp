@@ -1,11 +1,13 @@
 #include "rest/public/page_rendering.hpp"
 
+#include <boost/algorithm/string/replace.hpp>
 #include <boost/test/unit_test.hpp>
 #include <zlib.h>
 
 #include "proto/fields/json_value.hpp"
 #include "rest/documents/content_digest.hpp"
 #include "rest/public/incident_html.hpp"
+#include "rest/public/page_address.hpp"
 #include "rest/public/page_documents.hpp"
 #include "sample_pages.hpp"
 #include "tests/support/golden_text.hpp"
@@ -66,7 +68,8 @@ std::string unpacked(const std::string& gzip, size_t size) {
 }
 
 bool is_golden_form(const std::string& file, const std::string& text) {
-  return matches_golden(std::string(STATUSHIVE_GOLDEN_DIRECTORY) + "/public/" + file, text + "\n");
+  return matches_golden(std::string(STATUSHIVE_GOLDEN_DIRECTORY) + "/public/" + file,
+                        boost::replace_all_copy(text, server_mark, "https://example.com") + "\n");
 }
 
 }  // namespace

@@ -10,10 +10,10 @@
 #include <rocksdb/db.h>
 
 #include "heartbeat_fixture.hpp"
-#include "tests/support/virtual_clock.hpp"
 #include "storage/encoding/crc32c.hpp"
 #include "tests/support/storage/faulty_environment.hpp"
 #include "tests/support/temporary_directory.hpp"
+#include "tests/support/virtual_clock.hpp"
 
 BOOST_AUTO_TEST_SUITE(heartbeat_database_test)
 

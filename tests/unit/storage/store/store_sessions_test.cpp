@@ -117,7 +117,7 @@ BOOST_FIXTURE_TEST_CASE(the_last_refresh_can_be_repeated_once_all_nodes_know_how
   BOOST_TEST(refusal(by_administrator(), refresh(early, 'a', 'b')).empty());
   BOOST_TEST(refusal(by_administrator(), refresh(early, 'a', 'b')) == "invalid_grant");
 
-  auto newer = own_member();
+  auto newer = founding().first_member;
   newer.feature_level = feature_level;
   BOOST_TEST(refusal(by_node(), announce_member{newer}).empty());
   BOOST_TEST(refusal(by_node(), raise_feature_level{feature_level}).empty());
