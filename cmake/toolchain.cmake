@@ -26,6 +26,8 @@ if(STATUSHIVE_SANITIZE)
       -fno-omit-frame-pointer)
   target_compile_options(statushive_flags INTERFACE ${sanitizers})
   target_link_options(statushive_flags INTERFACE ${sanitizers})
+  # As GCC 12 has it: frames on the heap take a fifth of the tests' time.
+  target_compile_options(statushive_flags INTERFACE $<$<COMPILE_LANG_AND_ID:CXX,Clang>:-fsanitize-address-use-after-return=never>)
   # What only calls what is tested: less to compile, and the tested libraries keep all checks.
   target_compile_options(statushive_flags INTERFACE $<$<BOOL:$<TARGET_PROPERTY:STATUSHIVE_TEST_SOURCES>>:-fno-sanitize=undefined>)
 endif()
@@ -45,7 +47,7 @@ set(STATUSHIVE_STANDARD_HEADERS
     <mutex> <optional> <random> <set> <span> <sstream> <string> <thread> <unordered_map> <variant> <vector>)
 file(CONFIGURE OUTPUT standard_headers.cpp CONTENT "")
 add_library(standard_headers STATIC ${CMAKE_BINARY_DIR}/standard_headers.cpp)
-target_link_libraries(standard_headers PRIVATE statushive_flags)
+target_link_libraries(standard_headers PRIVATE statushive_flags statushive_warnings)
 target_precompile_headers(standard_headers PRIVATE ${STATUSHIVE_STANDARD_HEADERS})
 
 # Gives them to each library in and below the folder that precompiles nothing else. Not where sources are compiled one by one,
