@@ -1,7 +1,6 @@
 #include "proto/vocabulary/time.hpp"
 
 #include <algorithm>
-#include <cstdio>
 #ifdef STATUSHIVE_TEST_CLOCK
 #include <cstdlib>
 #include <fstream>
@@ -118,12 +117,19 @@ std::string rfc3339(timestamp moment) {
   const auto day = std::chrono::floor<std::chrono::days>(moment);
   const std::chrono::year_month_day date(day);
   const std::chrono::hh_mm_ss time(moment - day);
-  char text[40];
-  std::snprintf(text, sizeof text, "%04d-%02u-%02uT%02d:%02d:%02d.%03dZ",
-                static_cast<int>(date.year()), static_cast<unsigned>(date.month()),
-                static_cast<unsigned>(date.day()), static_cast<int>(time.hours().count()),
-                static_cast<int>(time.minutes().count()), static_cast<int>(time.seconds().count()),
-                static_cast<int>(time.subseconds().count()));
+  // By hand: snprintf took a third of the time of a list of monitors.
+  std::string text = "0000-00-00T00:00:00.000Z";
+  const auto put = [&](size_t end, int64_t number) {
+    for (; number > 0; number /= 10)
+      text[--end] = static_cast<char>('0' + number % 10);
+  };
+  put(4, std::min(static_cast<int>(date.year()), 9999));
+  put(7, static_cast<unsigned>(date.month()));
+  put(10, static_cast<unsigned>(date.day()));
+  put(13, time.hours().count());
+  put(16, time.minutes().count());
+  put(19, time.seconds().count());
+  put(23, time.subseconds().count());
   return text;
 }
 
