@@ -37,6 +37,10 @@ target_link_libraries(caf::core INTERFACE Threads::Threads)
 statushive_import(caf::io caf/io/all.hpp caf_io)
 target_link_libraries(caf::io INTERFACE caf::core)
 
+statushive_import(unistring::unistring unigbrk.h unistring)
+# Its pkg-config file adds -pthread, which precompiled headers without it do not go with.
+statushive_import(re2::re2 re2/re2.h re2)
+
 # Its own CMake package asks for the parts that push and serve, with CivetWeb and zlib; only the core is used.
 statushive_import(prometheus::core prometheus/text_serializer.h prometheus-cpp-core)
 

@@ -4,6 +4,7 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 scripts/install_packages.sh build backport test bench
+command -v node >/dev/null || scripts/install_packages.sh npm
 cmake --preset bench >/dev/null
 cmake --build --preset bench
 echo "== $(date -u +%Y-%m-%d), $(nproc) cores, $(sed -n 's/^model name[^:]*: //p' /proc/cpuinfo | head -n 1), load $(cut -d' ' -f1 /proc/loadavg)"
@@ -16,5 +17,7 @@ echo "== api_bench"
 build/release/bin/api_bench
 echo "== one_node_bench"
 build/release/bin/one_node_bench "$@"
+echo "== notification_bench"
+node tests/bench/notification_bench.mjs
 echo "== cluster_bench"
 build/release/bin/cluster_bench

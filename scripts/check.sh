@@ -11,6 +11,7 @@ tests_of() {
     tests/*.*) dirname "${1#tests/}" ;;
     tests/*) echo "${1#tests/}" ;;
     proto|proto/*) echo unit/proto ;;
+    storage/store/notifications*) echo unit/actors/notify ;;
     storage/store*) echo unit/storage/store ;;
     storage/encoding*) echo unit/storage/encoding ;;
     storage/heartbeat*|storage/upkeep*) echo unit/storage/heartbeat ;;
@@ -25,6 +26,7 @@ tests_of() {
     cluster/*) echo unit/cluster/admission ;;
     actors/gateway/identity*) echo unit/actors/identity ;;
     actors/gateway*) echo unit/actors/gateway ;;
+    actors/notify*|actors/channels*|actors/zones*) echo unit/actors/notify ;;
     actors/checks*) echo unit/actors/checks ;;
     actors/*) echo unit/actors; echo actor ;;
     rest/handlers*) echo unit/rest/api ;;

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# clang-format and clang-tidy on the C++ files that commit 54485a9 did not have; what was only moved since is not new.
+# clang-format and clang-tidy on the C++ files, and ESLint on the scripts,
+# that commit 54485a9 did not have; what was only moved since is not new.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 since=54485a9
@@ -20,15 +21,27 @@ done < <(git diff --name-only --diff-filter=A --find-renames=40% -l9999 "$since"
 echo "lint: ${#files[@]} new files"
 code=0
 clang-format --dry-run -Werror "${files[@]}" || code=1
+cp tests/integration/npm/eslint.config.mjs build/npm
+git diff --name-only --diff-filter=A "$since" -- '*.mjs' |
+  xargs -r build/npm/node_modules/.bin/eslint --config build/npm/eslint.config.mjs || code=1
 
-# clang-tidy wants each source by itself and no precompiled header: a build folder of its own, in which only
-# generated headers are made.
+# clang-tidy reads no precompiled header: a build folder of its own, in which only generated headers are made.
 build=build/lint
-cmake --preset work -B "$build" -DSTATUSHIVE_UNITY=OFF -DSTATUSHIVE_BENCH=ON -DSTATUSHIVE_WERROR=OFF -DCCACHE_PROGRAM= \
+cmake --preset work -B "$build" -DSTATUSHIVE_UNITY=ON -DSTATUSHIVE_BENCH=ON -DSTATUSHIVE_WERROR=OFF -DCCACHE_PROGRAM= \
   -DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON >/dev/null
 ninja -C "$build" -t targets all | sed -nE 's/^(proto\/[^:]*\.pb\.h):.*/\1/p' | xargs ninja -C "$build" >/dev/null
-headers=$(printf '%s\n' "${files[@]}" | sed -n 's/\.hpp$/\\.hpp/p' | paste -sd'|')
-printf '%s\n' "${files[@]}" | grep '\.cpp$' |
-  xargs -r -n 1 -P "$(nproc)" clang-tidy -p "$build" --quiet --warnings-as-errors='*' \
-    --extra-arg=-Wno-unknown-warning-option --header-filter="(${headers:-none})$" 2>/dev/null || code=1
+new="/($(printf '%s\n' "${files[@]}" | paste -sd'|'))"
+# Nearly all of its time goes into the libraries' headers, so new sources that are compiled together are read together.
+units() {
+  sed -n 's/^ *"file": "\(.*\)".*/\1/p' "$build/compile_commands.json" | sort -u | while read -r unit; do
+    if [[ $unit == */Unity/* ]]; then
+      sed -i -nE "s,$new\"\$,& // NOLINT(bugprone-suspicious-include),p" "$unit"
+      [ ! -s "$unit" ] || echo "$unit"
+    elif [[ $unit =~ $new$ ]]; then
+      echo "$unit"
+    fi
+  done
+}
+units | xargs -r -d '\n' -n 1 -P "$(nproc)" clang-tidy -p "$build" --quiet --warnings-as-errors='*' \
+  --extra-arg=-Wno-unknown-warning-option --header-filter="$new\$" 2>/dev/null || code=1
 exit $code

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "proto/model/checks/server_certificate.hpp"
 #include "proto/model/monitor.hpp"
 #include "proto/vocabulary/figures.hpp"
 #include "proto/vocabulary/network.hpp"
@@ -35,6 +36,7 @@ struct check_outcome {
   /// To which the first request went, IPv4 if there was a choice; none if it did not come to that.
   std::optional<ip_address> address;
   bool is_looked_up = false;  ///< A DNS server knew the name, now or lately.
+  std::optional<server_certificate> certificate = {};  ///< Of all hops, the one that ends first.
 };
 
 /// Runs checks in event-loop threads of its own: libcurl's multi_socket interface over epoll, names

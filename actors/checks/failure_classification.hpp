@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "proto/model/checks/accepted_statuses.hpp"
+#include "proto/model/checks/server_certificate.hpp"
 #include "proto/model/heartbeat.hpp"
 
 namespace statushive::checks {
@@ -18,6 +19,7 @@ struct certificate_verdict {
   int depth = 0;           ///< Of the certificate at fault; 0 is the server's own.
   int64_t not_before = 0;  ///< Unix seconds, of the certificate at fault.
   int64_t not_after = 0;
+  std::optional<server_certificate> own = {};  ///< The server's, if it is good; without its host.
 };
 
 /// What one request showed, as libcurl and our callbacks saw it. Plain values, so that the table of

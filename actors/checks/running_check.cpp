@@ -118,6 +118,12 @@ failure running_check::blocked(const std::string& address, std::string_view why)
   return {failure_reason::blocked_address, std::move(message)};
 }
 
+void running_check::note_certificate(const server_certificate& seen) {
+  if (certificate_ && certificate_->not_after <= seen.not_after) return;
+  certificate_ = seen;
+  certificate_->host = target().host;
+}
+
 void running_check::succeed(uint16_t status) {
   finish({failure_reason::none, {}}, status);
 }
@@ -140,6 +146,7 @@ void running_check::finish(const failure& found, uint16_t status) {
   if (status != 0) outcome.status_code = status;
   outcome.address = first_address_;
   outcome.is_looked_up = is_looked_up_;
+  outcome.certificate = std::move(certificate_);
   hang_up();
   around_.recipient.on_check_end(*this, std::move(outcome));
 }

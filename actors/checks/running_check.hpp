@@ -76,6 +76,8 @@ class running_check : resolver::waiter {
   void go_to(url_target next);
   /// One address failed, and others may not.
   void note_failed_address(failure found);
+  /// The current target has shown it.
+  void note_certificate(const server_certificate& seen);
   /// `status`: of an HTTP answer, 0 without one.
   void succeed(uint16_t status = 0);
   void fail(failure found, uint16_t status = 0);
@@ -103,6 +105,7 @@ class running_check : resolver::waiter {
   phase phase_ = phase::running;
   std::optional<failure> address_failure_;  ///< Of an address of the current target: its first.
   std::optional<ip_address> first_address_;
+  std::optional<server_certificate> certificate_;
   bool is_looked_up_ = false;
 };
 

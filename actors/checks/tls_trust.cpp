@@ -1,6 +1,7 @@
 #include "actors/checks/tls_trust.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cstdlib>
 #include <ctime>
 #include <system_error>
@@ -25,6 +26,16 @@ int64_t unix_seconds(const ASN1_TIME* moment) {
   return timegm(&fields);
 }
 
+server_certificate described(const X509* certificate) {
+  server_certificate seen;
+  std::array<uint8_t, EVP_MAX_MD_SIZE> digest{};
+  X509_digest(certificate, EVP_sha1(), digest.data(), nullptr);  // OpenSSL has that one already.
+  std::copy_n(digest.begin(), seen.fingerprint.size(), seen.fingerprint.begin());
+  seen.not_before = from_ms(unix_seconds(X509_get0_notBefore(certificate)) * 1000);
+  seen.not_after = from_ms(unix_seconds(X509_get0_notAfter(certificate)) * 1000);
+  return seen;
+}
+
 /// Called for each certificate of the chain; keeps the first error, because later ones follow from
 /// it.
 int on_verification(int is_good, X509_STORE_CTX* chain) {
@@ -32,6 +43,9 @@ int on_verification(int is_good, X509_STORE_CTX* chain) {
       X509_STORE_CTX_get_ex_data(chain, SSL_get_ex_data_X509_STORE_CTX_idx()));
   auto* const verdict =
       static_cast<certificate_verdict*>(SSL_CTX_get_ex_data(SSL_get_SSL_CTX(ssl), verdict_index()));
+  if (is_good != 0 && verdict != nullptr && X509_STORE_CTX_get_error_depth(chain) == 0) {
+    verdict->own = described(X509_STORE_CTX_get0_cert(chain));
+  }
   if (is_good != 0 || verdict == nullptr || verdict->error != X509_V_OK) return is_good;
   verdict->error = X509_STORE_CTX_get_error(chain);
   verdict->depth = X509_STORE_CTX_get_error_depth(chain);

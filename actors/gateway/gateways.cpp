@@ -20,6 +20,8 @@
 #include "actors/gateway/control/control_storage_gateway.hpp"
 #include "actors/gateway/control/control_user_gateway.hpp"
 #include "actors/gateway/control/gateway_services.hpp"
+#include "actors/gateway/notifications/completions.hpp"
+#include "actors/gateway/notifications/control_notification_gateway.hpp"
 #include "cluster/exchange/questions.hpp"
 #include "cluster/reading/history_messages.hpp"
 #include "storage/heartbeat/heartbeat_database.hpp"
@@ -65,8 +67,8 @@ class gateways::state {
                     from.time),
         served_reads_("served reads", {.queued_max = queued_peer_reads_max}, from.time),
         backup_thread_("backups", {.queued_max = queued_backups_max}, from.time),
-        services_{from.control, from.key,    from.time,   from.random, proposer_,
-                  passwords_,   long_reads_, peer_reads_, is_stopping_},
+        services_{from.control, from.key,    from.time,   from.random,  proposer_,
+                  passwords_,   long_reads_, peer_reads_, is_stopping_, &from.notifier},
         monitors(services_, from.readers),
         history(services_, from.readers),
         incidents(services_),
@@ -84,6 +86,7 @@ class gateways::state {
         pages(from.pages),
         public_pages(services_, from.pages),
         events(services_, from.event_text),
+        notifications(make_notification_gateway(services_, from.self)),
         sweeper(services_, from.self),
         peers_(from.peers) {
     if (peers_ != nullptr) serve_reads(from.heartbeats.history());
@@ -184,6 +187,7 @@ class gateways::state {
   pages_in_use& pages;
   control_public_page_gateway public_pages;
   control_event_gateway events;
+  std::unique_ptr<notification_gateway> notifications;
   account_sweeper sweeper;
 
  private:
@@ -254,6 +258,14 @@ public_page_gateway& gateways::public_pages() {
 
 event_gateway& gateways::events() {
   return state_->events;
+}
+
+notification_gateway& gateways::notifications() {
+  return *state_->notifications;
+}
+
+std::string gateways::backup_failure() const {
+  return state_->backups.counters().latest_failure;
 }
 
 void gateways::notice_events() {

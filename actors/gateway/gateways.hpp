@@ -16,6 +16,7 @@
 #include "actors/gateway/history_gateway.hpp"
 #include "actors/gateway/incident_gateway.hpp"
 #include "actors/gateway/monitor_gateway.hpp"
+#include "actors/gateway/notification_gateway.hpp"
 #include "actors/gateway/owned_gateway.hpp"
 #include "actors/gateway/pages/pages_in_use.hpp"
 #include "actors/gateway/public_page_gateway.hpp"
@@ -36,6 +37,9 @@ class control_plane;
 class heartbeat_readers;
 class questions;
 }  // namespace statushive::cluster
+namespace statushive::notify {
+class notifier;
+}
 namespace statushive::storage {
 class disk_space;
 class heartbeat_database;
@@ -81,6 +85,7 @@ class gateways {
     const clock& time;
     random_source& random;
     event_writer event_text;
+    notify::notifier& notifier;
   };
   explicit gateways(const parts& from);
   ~gateways();
@@ -102,6 +107,9 @@ class gateways {
   [[nodiscard]] backup_gateway& backups();
   [[nodiscard]] public_page_gateway& public_pages();
   [[nodiscard]] event_gateway& events();
+  [[nodiscard]] notification_gateway& notifications();
+  /// Why the latest backup of this node failed; empty if it did not.
+  [[nodiscard]] std::string backup_failure() const;
 
   /// What the control plane's listener hears, which must only hand over: there are new events, or
   /// the state was replaced as of that index. Needed only once the object exists; it has read what

@@ -46,6 +46,7 @@ struct caller {
   scope reach = scope::admin;
   std::string source_address;
   request_terms terms;
+  std::string server_address = {};  ///< Of a change: where the caller reached the server.
 };
 
 }  // namespace statushive

@@ -43,7 +43,7 @@ void monitor_actor_state::record(heartbeat beat, timestamp at, std::vector<heart
   count(beat);
   report_forbidden(beat.reason == failure_reason::blocked_address);
   storage::cut_to_recordable(beat);
-  const auto verdict = transitions->decide(beat, at, std::move(witnesses));
+  const auto verdict = transitions->decide(beat, at, std::move(witnesses), spec.recover_after);
   self->send(place.shard, record_heartbeat{std::move(beat), verdict.token});
   if (verdict.withdraw_proposal) withdraw();
 }

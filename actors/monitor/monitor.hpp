@@ -23,6 +23,8 @@ struct monitor_environment {
   checker_actor checker;
   transition_proposer_actor proposer;
   confirmer_actor confirmer;
+  /// Must only hand over; may be null.
+  std::function<void(const monitor_id&, const server_certificate&)> on_ending_certificate = {};
 };
 
 /// Where one monitor runs.

@@ -166,6 +166,10 @@ void monitor_actor_state::on_completed(const check_completed& done) {
     return;
   }
   const auto at = now();
+  if (outcome.certificate && environment->on_ending_certificate &&
+      warnings_due(*outcome.certificate, at.wall) > 0) {
+    environment->on_ending_certificate(id, *outcome.certificate);
+  }
   heartbeat beat;
   beat.start_delay = ended.start_delay + outcome.queue_time;
   beat.result = outcome.result;

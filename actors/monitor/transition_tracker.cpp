@@ -18,9 +18,16 @@ bool transition_tracker::is_news(check_result result) const {
 }
 
 transition_tracker::verdict transition_tracker::decide(const heartbeat& beat, timestamp now,
-                                                       std::vector<heartbeat> witnesses) {
+                                                       std::vector<heartbeat> witnesses,
+                                                       uint8_t recover_after) {
   // Our own trouble says nothing about the target: it neither asks for a change nor takes one back.
   if (beat.result == check_result::no_data) return {};
+  if (beat.result == check_result::down) {
+    successes_ = 0;
+  } else if (standing_.state == monitor_state::down && successes_ + 1 < recover_after) {
+    ++successes_;
+    return {};
+  }
   // Judged by what the standing becomes if the proposal under way is committed: a heartbeat that
   // contradicts it must be at hand as the next candidate, because the following check may be a day
   // away.

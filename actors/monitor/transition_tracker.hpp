@@ -42,9 +42,10 @@ class transition_tracker {
     bool withdraw_proposal = false;  ///< What is being proposed is no longer wanted.
   };
   /// What to do with a finished check's heartbeat. `now` becomes the time of a transition that it
-  /// decides, `witnesses` part of its evidence.
+  /// decides, `witnesses` part of its evidence. An outage ends with `recover_after` successes in
+  /// a row, as far as this tracker saw them.
   [[nodiscard]] verdict decide(const heartbeat& beat, timestamp now,
-                               std::vector<heartbeat> witnesses = {});
+                               std::vector<heartbeat> witnesses = {}, uint8_t recover_after = 1);
 
   /// The heartbeat with that token is written, or lost. Answers a transition to propose now, if
   /// any.
@@ -89,6 +90,7 @@ class transition_tracker {
 
   monitor_standing standing_;
   uint32_t last_token_ = 0;
+  uint8_t successes_ = 0;
   // Rare, so kept outside.
   std::unique_ptr<candidate> candidate_;  ///< Not proposed, or not committed.
   std::unique_ptr<proposal> proposal_;    ///< At the proposer.

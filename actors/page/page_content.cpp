@@ -20,16 +20,6 @@ error no_such_page(const status_page_id& id) {
   return {errc::not_found, "not_found", "there is no status page " + id.str()};
 }
 
-/// Whether the page shows the incident, whatever its age.
-bool is_on_page(const incident& one, const status_page& page) {
-  if (one.spec.page == page.id) return true;
-  const auto& shown = page.spec.monitors;
-  return std::any_of(one.spec.monitors.begin(), one.spec.monitors.end(), [&](const monitor_id& id) {
-    return std::any_of(shown.begin(), shown.end(),
-                       [&](const page_monitor& monitor) { return monitor.id == id; });
-  });
-}
-
 result<void> read_monitors(const table_reader& state, page_facts& to) {
   auto found = monitors_of(state, to.page);
   if (!found) return found.failure();
@@ -85,7 +75,7 @@ result<void> read_incidents(const table_reader& state, timestamp now, page_facts
 /// Makes monitors and incidents of the state into those that visitors see.
 class public_words {
  public:
-  explicit public_words(const page_facts& facts) {
+  explicit public_words(const page_facts& facts) : language_(facts.page.spec.language) {
     for (size_t i = 0; i < facts.monitors.size(); ++i) {
       const auto& chosen = facts.page.spec.monitors[i].name;
       names_.emplace(facts.monitors[i].id, chosen.empty() ? facts.monitors[i].spec.name : chosen);
@@ -98,24 +88,19 @@ class public_words {
     auto shown = from;
     auto& what = shown.incident;
     std::erase_if(what.spec.monitors, [&](const monitor_id& id) { return !names_.contains(id); });
-    what.spec.title = title_of(what);
+    const auto& affected = what.spec.monitors;
+    what.spec.title =
+        public_title(what, affected.empty() ? "" : name_of(affected.front()), language_);
     what.acknowledged.reset();
-    for (auto& update : shown.updates)
+    for (auto& update : shown.updates) {
+      update.message = public_message(update, language_);
       update.author = {};
+    }
     return shown;
   }
 
  private:
-  /// The title that a monitor gave names the monitor, by the name that it had then. One that people
-  /// changed is theirs.
-  [[nodiscard]] std::string title_of(const incident& from) const {
-    const bool is_automatic =
-        from.source == incident_source::monitor && from.spec.title.ends_with(automatic_title(""));
-    if (!is_automatic) return from.spec.title;
-    const auto& affected = from.spec.monitors;
-    return automatic_title(affected.empty() ? "A service" : name_of(affected.front()));
-  }
-
+  page_language language_;
   std::unordered_map<monitor_id, std::string> names_;
 };
 

@@ -167,6 +167,7 @@ class monitoring::implementation {
   }
   node_ports ports(const clock& wall, random_source& random) {
     node_ports all{&runner_, &journal_, &log_, &loader_, &wall, &random, &counters_, {}, {}};
+    all.on_ending_certificate = settings_.on_ending_certificate;
     all.on_settings = [this](const settings& changed) {
       runner_.set_policy(changed);
       if (settings_.on_settings) settings_.on_settings(changed);

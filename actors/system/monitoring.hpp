@@ -55,6 +55,8 @@ class monitoring {
     /// The replicated state cannot be read: the node must end. On an actor's thread: must only hand
     /// over.
     std::function<void(const error&)> on_failure;
+    /// A check found warnings_due; likewise.
+    std::function<void(const monitor_id&, const server_certificate&)> on_ending_certificate = {};
   };
 
   /// What a node of a cluster has of the others. The lease and the questions outlive stop(); the

@@ -55,6 +55,7 @@ class control_machine final : public state_machine {
   control_listener& listener_;
   change_counter version_;
   std::vector<std::pair<uint64_t, std::vector<event>>> unpublished_;
+  std::vector<channel_id> stirred_;
 };
 
 }  // namespace statushive::cluster

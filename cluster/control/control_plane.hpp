@@ -26,6 +26,8 @@ class control_listener {
   /// The state was replaced as a whole (start-up, snapshot): read it anew.
   virtual void on_reset(uint64_t index) = 0;
   virtual void on_applied(uint64_t index, const std::vector<event>& events) = 0;
+  /// Something else waits for these channels than before.
+  virtual void on_outbox_changed(const std::vector<channel_id>& /*channels*/) {}
 };
 
 /// The replicated state as the layers above see it: commands in, answers and events out, typed

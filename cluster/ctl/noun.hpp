@@ -46,6 +46,8 @@ void add_monitor(CLI::App& to, const choose_verb& choose);
 void add_incident(CLI::App& to, const choose_verb& choose);
 /// A noun for each kind of owned_specs.
 void add_owned_nouns(CLI::App& to, const choose_verb& choose);
+/// Also the verbs that channels have beside those of all owned nouns.
+void add_notification(CLI::App& to, const choose_verb& choose);
 void add_status_page(CLI::App& to, const choose_verb& choose);
 void add_user(CLI::App& to, const choose_verb& choose);
 void add_key(CLI::App& to, const choose_verb& choose);

@@ -312,3 +312,26 @@ groups:
         annotations:
           summary: "The state of {{ $labels.instance }} is {{ $value | humanize }} log entries behind"
           description: "The node does not apply changes as fast as they are committed, and shows old values."
+  - name: statushive-notifications
+    rules:
+      - alert: StatusHiveNotificationsSlow
+        expr: histogram_quantile(0.9, sum by (job, le) (rate(statushive_notifications_delivery_seconds_bucket[15m]))) > 60
+        labels:
+          severity: warning
+        annotations:
+          summary: "One notification in ten takes over a minute"
+          description: "`statushivectl notification list` shows which provider was slow."
+      - alert: StatusHiveNotificationsWait
+        expr: max by (job) (statushive_notifications_oldest_waiting_seconds) > 300
+        labels:
+          severity: critical
+        annotations:
+          summary: "A notification has waited for over five minutes"
+          description: "`statushivectl notification list --state waiting` shows why."
+      - alert: StatusHiveChannelBroken
+        expr: max by (job) (statushive_notifications_channels_broken) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: "A channel is broken, and its messages are held"
+          description: "`statushivectl channel list` shows why. A change or a successful test ends it."

@@ -574,3 +574,46 @@ tests:
             exp_annotations:
               summary: "The certificate of a expires in 11d 13h 26m 40s"
               description: "Nodes renew theirs by themselves a month before; this one fails to. Afterwards no other node talks to it. Its log says why."
+  - name: StatusHiveNotificationsSlow
+    interval: 1m
+    input_series:
+      - {series: 'statushive_notifications_delivery_seconds_bucket{job="a", le="60"}', values: '0+8x10'}
+      - {series: 'statushive_notifications_delivery_seconds_bucket{job="a", le="300"}', values: '0+10x10'}
+      - {series: 'statushive_notifications_delivery_seconds_bucket{job="a", le="+Inf"}', values: '0+10x10'}
+      - {series: 'statushive_notifications_delivery_seconds_bucket{job="b", le="60"}', values: '0+10x10'}
+      - {series: 'statushive_notifications_delivery_seconds_bucket{job="b", le="300"}', values: '0+10x10'}
+      - {series: 'statushive_notifications_delivery_seconds_bucket{job="b", le="+Inf"}', values: '0+10x10'}
+    alert_rule_test:
+      - alertname: StatusHiveNotificationsSlow
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {job: a, severity: warning}
+            exp_annotations:
+              summary: "One notification in ten takes over a minute"
+              description: "`statushivectl notification list` shows which provider was slow."
+  - name: StatusHiveNotificationsWait
+    interval: 1m
+    input_series:
+      - {series: 'statushive_notifications_oldest_waiting_seconds{job="a"}', values: '301x10'}
+      - {series: 'statushive_notifications_oldest_waiting_seconds{job="b"}', values: '300x10'}
+    alert_rule_test:
+      - alertname: StatusHiveNotificationsWait
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {job: a, severity: critical}
+            exp_annotations:
+              summary: "A notification has waited for over five minutes"
+              description: "`statushivectl notification list --state waiting` shows why."
+  - name: StatusHiveChannelBroken
+    interval: 1m
+    input_series:
+      - {series: 'statushive_notifications_channels_broken{job="a"}', values: '1x10'}
+      - {series: 'statushive_notifications_channels_broken{job="b"}', values: '0x10'}
+    alert_rule_test:
+      - alertname: StatusHiveChannelBroken
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {job: a, severity: critical}
+            exp_annotations:
+              summary: "A channel is broken, and its messages are held"
+              description: "`statushivectl channel list` shows why. A change or a successful test ends it."

@@ -14,6 +14,14 @@ class changes {
  public:
   [[nodiscard]] static const record& rows_of_record() { return T::rows(); }
 
+  /// Those that set every member.
+  [[nodiscard]] static changes to(T values) {
+    changes all;
+    all.values_ = std::move(values);
+    all.set_ = ~uint64_t{0} >> (64 - T::rows().rows().size());
+    return all;
+  }
+
   /// The member's new value, for writing: `patch[&monitor_spec::name] = "Shop"`. REQUIRES: it has a
   /// row.
   template <class Member>

@@ -52,6 +52,19 @@ std::optional<int64_t> json_value::integer() const {
   return static_cast<int64_t>(*value);
 }
 
+std::string json_value::str() const {
+  std::string inner;
+  if (const auto* all = elements()) {
+    for (const auto& one : *all)
+      inner += (inner.empty() ? "" : ",") + one.str();
+    return '[' + inner + ']';
+  }
+  if (members() == nullptr) return summary(SIZE_MAX);
+  for (const auto& [name, value] : *members())
+    inner += (inner.empty() ? "" : ",") + json_value(name).str() + ':' + value.str();
+  return '{' + inner + '}';
+}
+
 std::string json_value::summary(size_t bytes_max) const {
   return std::visit(
       overloaded{

@@ -37,9 +37,17 @@ class json_value {
   /// As JSON in at most `bytes_max` bytes for an error message: long text is cut, arrays and
   /// objects are only named.
   [[nodiscard]] std::string summary(size_t bytes_max = 60) const;
+  /// All of it as JSON.
+  [[nodiscard]] std::string str() const;
 
  private:
   content content_;
+};
+
+/// A JSON object whose members no row knows, as its text; empty for `{}`.
+struct json_text {
+  std::string text;
+  friend bool operator==(const json_text&, const json_text&) = default;
 };
 
 /// More than any honest body has; beyond is refused, because a parsed value takes 40 times the

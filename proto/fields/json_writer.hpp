@@ -25,6 +25,8 @@ class json_writer {
   /// REQUIRES: `name` needs no escapes.
   void key(std::string_view name);
 
+  /// REQUIRES: the text is one JSON value.
+  void literal(std::string_view text);
   void null() { literal("null"); }
   void value(std::same_as<bool> auto yes) { literal(yes ? "true" : "false"); }
   void value(std::integral auto number) requires(!std::same_as<decltype(number), bool>) {
@@ -58,7 +60,6 @@ class json_writer {
  private:
   void open(char bracket);
   void close(char bracket);
-  void literal(std::string_view text);
   void separate();
 
   std::string out_;

@@ -174,6 +174,8 @@ std::string_view text_in(const void* member, [[maybe_unused]] std::string& room)
   const auto& value = *static_cast<const T*>(member);
   if constexpr (std::is_same_v<T, std::string>) {
     return value;
+  } else if constexpr (std::is_same_v<T, json_text>) {
+    return value.text;
   } else if constexpr (std::is_same_v<T, cidr>) {
     return room = value.str();
   } else {
@@ -186,6 +188,8 @@ bool set_text_in(void* member, std::string_view bytes) {
   auto& into = *static_cast<T*>(member);
   if constexpr (std::is_same_v<T, std::string>) {
     into = bytes;
+  } else if constexpr (std::is_same_v<T, json_text>) {
+    into.text = bytes;
   } else {
     auto parsed = [&] {
       if constexpr (std::is_same_v<T, cidr>)
@@ -215,7 +219,8 @@ constexpr field_type shown_as() {
     return field_type::list;
   else if constexpr (is_maybe<T>)
     return shown_as<typename T::value_type>();
-  else if constexpr (has_rows<T> || is_changes<T> || has_alternatives<T>)
+  else if constexpr (has_rows<T> || is_changes<T> || has_alternatives<T> ||
+                     std::is_same_v<T, json_text>)
     return field_type::object;
   else
     return field_type::integer;
@@ -292,7 +297,7 @@ constexpr member_type make_member_type() {
     };
     type.add = [](void* member) -> void* { return &static_cast<T*>(member)->values_; };
   } else if constexpr (std::is_same_v<T, std::string> || std::is_same_v<T, cidr> ||
-                       is_strong_id<T>) {
+                       std::is_same_v<T, json_text> || is_strong_id<T>) {
     type.kind = member_kind::text;
     type.text = text_in<T>;
     type.set_text = set_text_in<T>;

@@ -165,6 +165,16 @@ class record {
 template <class T>
 concept is_record = detail::has_rows<T>;
 
+/// The members that have names, for field::members.
+template <is_record T>
+[[nodiscard]] std::vector<field> fields_of() {
+  std::vector<field> all;
+  for (const auto& one : T::rows().rows()) {
+    if (!one.about.name.empty()) all.push_back(one.about);
+  }
+  return all;
+}
+
 /// What to do with fields that this build does not know.
 enum class unknown_fields : uint8_t {
   are_skipped,  ///< Whoever wrote them can do without us.

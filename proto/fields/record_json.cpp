@@ -18,6 +18,7 @@ void show_text(json_writer& to, const member_type& type, const void* member, boo
   std::string room;
   const auto text = type.text(member, room);
   if (text.empty() && is_nullable) return to.null();
+  if (type.shown == field_type::object) return to.literal(text.empty() ? "{}" : text);
   if (type.shown != field_type::id) return to.value(text);
   uuid_bytes id{};
   std::copy(text.begin(), text.end(), id.begin());
@@ -71,6 +72,7 @@ bool set_value(const member_type& type, void* member, const json_value& value) {
     case field_type::time:
       return type.set_number(member, static_cast<uint64_t>(to_ms(*parse_time(*value.text()))));
     case field_type::object:
+      if (type.kind == member_kind::text) return type.set_text(member, value.str());
       for (const auto& [name, inner] : *value.members()) {
         for (const auto& row : type.rows().rows()) {
           if (row.about.name == name) take_member(member, row, inner);

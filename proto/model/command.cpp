@@ -22,6 +22,7 @@ constexpr row record_transition_rows[] = {
 
 /// The level with which clusters of several nodes came.
 constexpr uint32_t several_nodes = 2;
+constexpr uint32_t notifications = 5;
 
 /// Numbers are stored; never change one.
 constexpr auto bodies = in_order({
@@ -61,6 +62,23 @@ constexpr auto bodies = in_order({
     alternative_of<command_body, remove_member>(49, "remove_member", several_nodes),
     alternative_of<command_body, assign_shards>(50, "assign_shards", several_nodes),
     alternative_of<command_body, raise_feature_level>(51, "raise_feature_level", several_nodes),
+    alternative_of<command_body, create_channel>(52, "create_channel", notifications),
+    alternative_of<command_body, update_channel>(53, "update_channel", notifications),
+    alternative_of<command_body, delete_channel>(54, "delete_channel", notifications),
+    alternative_of<command_body, create_notification_rule>(55, "create_notification_rule",
+                                                           notifications),
+    alternative_of<command_body, update_notification_rule>(56, "update_notification_rule",
+                                                           notifications),
+    alternative_of<command_body, delete_notification_rule>(57, "delete_notification_rule",
+                                                           notifications),
+    alternative_of<command_body, test_channel>(58, "test_channel", notifications),
+    alternative_of<command_body, retry_notification>(59, "retry_notification", notifications),
+    alternative_of<command_body, claim_notifications>(60, "claim_notifications", notifications),
+    alternative_of<command_body, record_deliveries>(61, "record_deliveries", notifications),
+    alternative_of<command_body, review_alerts>(62, "review_alerts", notifications),
+    alternative_of<command_body, acknowledge_alert>(63, "acknowledge_alert", notifications),
+    alternative_of<command_body, report_trouble>(64, "report_trouble", notifications),
+    alternative_of<command_body, change_subscription>(65, "change_subscription", notifications),
 });
 
 }  // namespace

@@ -12,6 +12,8 @@
 #include "proto/model/incident.hpp"
 #include "proto/model/incident_template.hpp"
 #include "proto/model/monitor.hpp"
+#include "proto/model/notifications/notification_command.hpp"
+#include "proto/model/notifications/notification_rule.hpp"
 #include "proto/model/settings.hpp"
 #include "proto/model/status_page.hpp"
 #include "proto/model/user.hpp"
@@ -25,8 +27,8 @@ inline constexpr size_t command_bytes_max = 256 * 1024;
 /// What this build can read and write. Commands carry the level that they need; none is proposed
 /// before the cluster has reached it, which it does when all members support it. 2: clusters of
 /// several nodes. 3: tags of monitors. 4: tcp monitors, accepted statuses, status pages in frames,
-/// day roll-ups with times.
-inline constexpr uint32_t feature_level = 4;
+/// day roll-ups with times. 5: notifications, `recover_after`.
+inline constexpr uint32_t feature_level = 5;
 
 /// Who asks for a change: either a user, perhaps through one of their API keys, or a node.
 struct principal {
@@ -195,6 +197,14 @@ using create_status_page = create_owned<status_page_spec>;
 using update_status_page = update_owned<status_page_spec>;
 using delete_status_page = delete_owned<status_page_spec>;
 
+using create_channel = create_owned<channel_spec>;
+using update_channel = update_owned<channel_spec>;
+using delete_channel = delete_owned<channel_spec>;
+
+using create_notification_rule = create_owned<notification_rule_spec>;
+using update_notification_rule = update_owned<notification_rule_spec>;
+using delete_notification_rule = delete_owned<notification_rule_spec>;
+
 using command_variant =
     std::variant<bootstrap_cluster, announce_member, change_settings, open_session, refresh_session,
                  create_monitor, update_monitor, delete_monitor, record_transition, end_sessions,
@@ -203,7 +213,11 @@ using command_variant =
                  delete_incident, add_incident_update, follow_transition, create_incident_template,
                  update_incident_template, delete_incident_template, create_status_page,
                  update_status_page, delete_status_page, install_authority, create_join_token,
-                 admit_member, update_member, remove_member, assign_shards, raise_feature_level>;
+                 admit_member, update_member, remove_member, assign_shards, raise_feature_level,
+                 create_channel, update_channel, delete_channel, create_notification_rule,
+                 update_notification_rule, delete_notification_rule, test_channel,
+                 retry_notification, claim_notifications, record_deliveries, review_alerts,
+                 acknowledge_alert, report_trouble, change_subscription>;
 struct command_body : command_variant {
   using command_variant::variant;
   // Made once, in the source: there are many alternatives, and whoever copies a command would make

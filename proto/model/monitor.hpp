@@ -85,6 +85,7 @@ struct monitor_spec {
   std::vector<std::string> tags;  ///< To find it by; each once.
   std::string send;               ///< By a tcp check, once it is connected.
   std::string expect;             ///< In what a tcp check receives; empty: it waits for nothing.
+  uint8_t recover_after = 1;      ///< Successes in a row that end an outage.
 
   static const record& rows();
   friend bool operator==(const monitor_spec&, const monitor_spec&) = default;

@@ -106,6 +106,12 @@ result<void> assign_public_url(node_config& config, texts values) {
   return {};
 }
 
+result<void> assign_watchdog_url(node_config& config, texts values) {
+  config.watchdog_url = browser_url(values.back());
+  if (config.watchdog_url.empty() || parse_url(config.watchdog_url)) return {};
+  return error(errc::invalid_argument, "invalid_option", "is no http or https URL");
+}
+
 shown allow_target_of(const node_config& config) {
   if (!config.allow_target) return {};
   return texts_of(*config.allow_target);
@@ -174,6 +180,13 @@ constexpr std::array options = {
                   "where others reach the API and pages; without it each request says it",
                   "https://example.com/uptime", false, assign_public_url,
                   text_of<&node_config::public_url>},
+    config_option{"channel-types", "DIR", "where *.toml declare more channel types",
+                  "/etc/statushive/channels.d", false, assign_text<&node_config::channel_types>,
+                  text_of<&node_config::channel_types>},
+    config_option{"watchdog-url", "URL",
+                  "fetched every 30 s while notifications can leave, for somebody who misses it",
+                  "https://watchdog.example/ping/abc", false, assign_watchdog_url,
+                  [](const node_config&) -> shown { return {}; }},
     config_option{"log-level", "LEVEL", "trace, debug, info, warn, error", "info", false,
                   assign_log_level,
                   [](const node_config& c) -> shown {

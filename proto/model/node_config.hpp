@@ -45,6 +45,8 @@ struct node_config {
   /// Whose X-Forwarded headers say where a request came from and went to; at most
   /// trusted_proxies_max.
   std::vector<cidr> trusted_proxy;
+  std::string channel_types;  ///< A directory with more of them; may be empty.
+  std::string watchdog_url;   ///< Fetched while notifications can leave; never printed.
   // Settings of the cluster: absent leaves the cluster's value as it is.
   std::optional<std::vector<cidr>> allow_target;
   std::optional<plan> default_plan;

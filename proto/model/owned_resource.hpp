@@ -18,15 +18,16 @@ inline constexpr size_t owned_name_characters_max = 200;
 /// What people, the API and statushivectl call a kind, and what its verbs do. Points only to
 /// constants.
 struct owned_kind {
-  std::string_view noun;        ///< `incident template`
-  std::string_view collection;  ///< `/api/incident-templates`
-  std::string_view one;         ///< The member of an answer with one of them: `incident_template`.
-  std::string_view many;        ///< With a list of them: `incident_templates`.
-  std::string_view full;        ///< Why an account gets no more: `too_many_incident_templates`.
+  std::string_view noun;         ///< `incident template`
+  std::string_view collection;   ///< `/api/incident-templates`
+  std::string_view one;          ///< The member of an answer with one of them: `incident_template`.
+  std::string_view many;         ///< With a list of them: `incident_templates`.
+  std::string_view full;         ///< Why an account gets no more: `too_many_incident_templates`.
+  std::string_view in_use = {};  ///< Why one is not deleted, where others can need it.
   uint32_t per_account_max = 0;
   std::string_view example;  ///< A body that creates one, and changes one.
   std::string_view columns;  ///< The fields of statushivectl's list, with spaces between them.
-  std::string_view effect;   ///< What it says after a change, before the last of those.
+  std::string_view effect;  ///< What it says after a change, before the last of those, if anything.
 
   translation group;  ///< As headings of the documents.
   translation lists;

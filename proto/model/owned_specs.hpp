@@ -3,6 +3,7 @@
 #include <tuple>
 
 #include "proto/model/incident_template.hpp"
+#include "proto/model/notifications/notification_rule.hpp"
 
 namespace statushive {
 
@@ -19,6 +20,6 @@ struct spec_list {
 };
 
 /// Every kind of owned_resource, in the order of the documents.
-using owned_specs = spec_list<incident_template_spec>;
+using owned_specs = spec_list<incident_template_spec, channel_spec, notification_rule_spec>;
 
 }  // namespace statushive

@@ -30,6 +30,7 @@ constexpr row spec_rows[] = {
      at<&status_page_spec::is_frameable>,
      {},
      {.how = storing::unless_default, .since_level = 4}},
+    {17, at<&status_page_spec::has_mail>, {}, {.since_level = 5}},
 };
 
 constexpr size_t group_id_bytes_max = 64;

@@ -22,6 +22,11 @@ template <>
 inline constexpr auto names_of_enum<page_language> =
     names_table<page_language>({{page_language::english, "en"}, {page_language::french, "fr"}});
 
+[[nodiscard]] constexpr std::string_view in_language(const translation& text,
+                                                     page_language language) {
+  return language == page_language::french ? text.french : text.english;
+}
+
 inline constexpr size_t page_name_characters_max = 200;
 inline constexpr size_t page_description_characters_max = 2000;
 inline constexpr size_t slug_bytes_min = 3;
@@ -82,6 +87,7 @@ struct status_page_spec {
   bool shows_response_times = true;
   bool is_indexed = true;    ///< Whether search engines may list it.
   bool is_frameable = true;  ///< Whether other sites may show it in a frame.
+  bool has_mail = false;     ///< It has an e-mail channel that has worked. Set by `apply`.
 
   static const record& rows();
   friend bool operator==(const status_page_spec&, const status_page_spec&) = default;
@@ -90,6 +96,11 @@ struct status_page_spec {
 /// Everything that can be judged without the state: lengths, forms, groups that name each other.
 /// Errors: invalid_argument at the field as the API names it.
 [[nodiscard]] result<void> validate(const status_page_spec& spec);
+
+/// Whether visitors can get its updates by e-mail.
+[[nodiscard]] inline bool takes_subscribers(const status_page_spec& spec) {
+  return spec.has_mail && spec.is_public && spec.password_hash.empty();
+}
 
 using status_page_patch = changes<status_page_spec>;
 [[nodiscard]] bool is_slug(std::string_view text);

@@ -83,4 +83,9 @@ void event_log::on_applied(uint64_t index, const std::vector<event>& events) {
   if (edge != nullptr && !events.empty()) edge->notice_events();
 }
 
+void event_log::on_outbox_changed(const std::vector<channel_id>& channels) {
+  for (auto* listener : others_)
+    listener->on_outbox_changed(channels);
+}
+
 }  // namespace statushive::rest

@@ -24,6 +24,7 @@ class event_log final : public cluster::control_listener {
 
   void on_reset(uint64_t index) override;
   void on_applied(uint64_t index, const std::vector<event>& events) override;
+  void on_outbox_changed(const std::vector<channel_id>& channels) override;
 
  private:
   const std::vector<cluster::control_listener*> others_;

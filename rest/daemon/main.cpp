@@ -100,7 +100,8 @@ exit_code exit_code_of(const error& failure) {
   const auto& reason = failure.reason();
   if (reason.starts_with("data_dir_")) return bad_data_directory;
   if (reason == "join_failed" || reason == "not_joined") return not_joined;
-  const bool is_usage = reason == "cluster_address_missing" || reason == "join_token_missing";
+  const bool is_usage = reason == "cluster_address_missing" || reason == "join_token_missing" ||
+                        reason == "invalid_option";
   return is_usage ? bad_usage : failed;
 }
 

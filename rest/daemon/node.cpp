@@ -21,6 +21,7 @@
 #include "rest/daemon/founding.hpp"
 #include "rest/daemon/kept_password.hpp"
 #include "rest/daemon/loss_log.hpp"
+#include "rest/daemon/notifying.hpp"
 #include "rest/daemon/own_troubles.hpp"
 #include "rest/daemon/version.hpp"
 #include "rest/handlers/api.hpp"
@@ -83,10 +84,16 @@ class running_node final : public node {
   ~running_node() override { stop(); }
 
   result<void> start() {
+    auto telling = notifier_options_of(config_);
+    if (!telling) return telling.failure();
     if (auto opened = open_directory(); !opened) return opened;
+    telling->self = directory_->identity().node;
+    telling->on_failure = [this](const error& failure) { failure_.put(failure); };
+    notifier_ = notify::notifier::make(*std::move(telling), *key_, clock_, random_);
     if (auto connected = connect(); !connected) return connected;
     if (auto started = start_control(); !started) return started;
     if (auto started = start_monitoring(); !started) return started;
+    notifier_->run(*control_);
     return start_edge();
   }
 
@@ -103,6 +110,9 @@ class running_node final : public node {
     if (const auto refused = announcement_->refusal()) failure_.put(*refused);
     cluster_->tick(troubles_->look(*space_, monitoring_->counters(), engine_->counters()));
     gateways_->tick();
+    auto nodes = report_on_nodes(self_.id, *cluster_, *space_);
+    nodes.backup = gateways_->backup_failure();
+    notifier_->note(std::move(nodes));
     keeper_->tick();
     losses_.look(monitoring_->lost());
   }
@@ -114,6 +124,7 @@ class running_node final : public node {
     if (gateways_) gateways_->stop();
     if (monitoring_) monitoring_->stop();
     if (engine_) engine_->stop();
+    if (notifier_) notifier_->stop();
     if (cluster_) cluster_->leave();
     if (control_) control_->stop();
     if (cluster_) cluster_->disconnect();
@@ -174,9 +185,12 @@ class running_node final : public node {
     actors::monitoring::options options;
     options.self = directory_->identity().node;
     options.on_failure = on_failure;
+    options.on_ending_certificate = [this](const auto& of, const auto& seen) {
+      notifier_->note(of, seen);
+    };
     monitoring_ = std::make_unique<actors::monitoring>(std::move(options), clock_, random_);
-    event_log_.emplace(
-        std::vector<cluster::control_listener*>{&*cluster_, &monitoring_->listener()});
+    event_log_.emplace(std::vector<cluster::control_listener*>{&*cluster_, &monitoring_->listener(),
+                                                               notifier_.get()});
 
     cluster::control_plane::options control;
     control.directory = directory_->control_path();
@@ -277,17 +291,19 @@ class running_node final : public node {
     gateways_.emplace(gateways::parts{
         *control_, *database_, cluster_->heartbeats(), cluster_->questions(),
         [this] { return cluster_->links(); }, [this] { return cluster_->troubles(); }, *keeper_,
-        pages_, *space_, *key_, self_.id, version, clock_, random_, event_text});
+        pages_, *space_, *key_, self_.id, version, clock_, random_, event_text, *notifier_});
     event_log_->tell(*gateways_);
     metrics_.emplace([this](figure_list& out) { show(out); }, clock_);
     const auto log = [](std::string_view where, std::string_view what) {
       spdlog::error("{}: {}", where, what);
     };
-    const api_gateways api{gateways_->monitors(), gateways_->history(),      gateways_->incidents(),
-                           gateways_->owned(),    gateways_->status_pages(), gateways_->sessions(),
-                           gateways_->users(),    gateways_->api_keys(),     gateways_->settings(),
-                           gateways_->audit(),    gateways_->cluster(),      gateways_->storage(),
-                           gateways_->backups(),  gateways_->public_pages(), gateways_->events()};
+    const api_gateways api{
+        gateways_->monitors(),     gateways_->history(),      gateways_->incidents(),
+        gateways_->owned(),        gateways_->status_pages(), gateways_->sessions(),
+        gateways_->users(),        gateways_->api_keys(),     gateways_->settings(),
+        gateways_->audit(),        gateways_->cluster(),      gateways_->storage(),
+        gateways_->backups(),      gateways_->public_pages(), gateways_->events(),
+        gateways_->notifications()};
     const api_options options{.limits = limits_,
                               .trusted_proxies = config_.trusted_proxy,
                               .public_url = config_.public_url,
@@ -323,6 +339,7 @@ class running_node final : public node {
     out.add(control_->routing());
     cluster_->show(out);
     out.add(bounded_rows(control_->view()));
+    notifier_->show(out);
     gateways_->show(out);
     out.add(limits_.accounts(), {{"limit", "account"}});
     out.add(limits_.addresses(), {{"limit", "address"}});
@@ -347,6 +364,7 @@ class running_node final : public node {
   std::unique_ptr<cluster::data_directory> directory_;
   std::optional<cluster::cluster_key> key_;
   std::optional<storage::disk_space> space_;
+  std::unique_ptr<notify::notifier> notifier_;
   std::unique_ptr<actors::monitoring> monitoring_;
   std::unique_ptr<storage::heartbeat_database> database_;
   std::optional<cluster_connection> cluster_;

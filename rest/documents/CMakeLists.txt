@@ -5,21 +5,10 @@ statushive_library(
     catalogue.cpp content_digest.cpp documents.cpp example_values.cpp examples.cpp field_text.cpp french/french_cluster.cpp french/french_errors.cpp
     french/french_events.cpp french/french_fields.cpp french/french_incidents.cpp french/french_phrases.cpp french/french_prose.cpp french/french_routes.cpp
     html_page.cpp html_reference.cpp html_text.cpp llms.cpp names.cpp openapi.cpp outline.cpp prose.cpp schemas.cpp
-    shared_errors.cpp
+    shared_errors.cpp french/french_notifications.cpp
   APART
     examples.cpp french/french_cluster.cpp french/french_events.cpp french/french_fields.cpp french/french_incidents.cpp french/french_phrases.cpp french/french_prose.cpp
     french/french_routes.cpp prose.cpp
   PUBLIC rest_json rest_http
   PRIVATE proto_model Boost::json PkgConfig::sodium)
-
-# The pages' style sheet is part of the program.
-set(style_source ${CMAKE_CURRENT_BINARY_DIR}/docs_css.cpp)
-add_custom_command(
-  OUTPUT ${style_source}
-  COMMAND
-    ${CMAKE_COMMAND} -DINPUT=${CMAKE_CURRENT_SOURCE_DIR}/docs.css -DOUTPUT=${style_source}
-    -DHEADER=rest/documents/html_page.hpp -DNAMESPACE=statushive::rest -DFUNCTION=style_sheet -P
-    ${CMAKE_SOURCE_DIR}/cmake/embed_text.cmake
-  DEPENDS docs.css ${CMAKE_SOURCE_DIR}/cmake/embed_text.cmake
-  VERBATIM)
-target_sources(rest_documents PRIVATE ${style_source})
+statushive_embed(rest_documents docs.css rest/documents/html_page.hpp statushive::rest style_sheet)

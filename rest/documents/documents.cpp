@@ -15,7 +15,8 @@ documents make_documents(std::span<const route_description> routes, std::string_
   translator english(language::english);
   translator french(language::french);
   return {.openapi_json = openapi_of(outlined, version),
-          .llms_txt = llms_text_of(outlined, version),
+          .llms_txt = llms_text_of(outlined, version, llms_extent::brief),
+          .llms_full_txt = llms_text_of(outlined, version, llms_extent::with_examples),
           .docs_en = html_page_of(outlined, version, english),
           .docs_fr = html_page_of(outlined, version, french),
           .style_digest = content_digest(style_sheet())};
@@ -35,6 +36,8 @@ std::vector<route_description> document_descriptions() {
       page("/openapi.json", "The API as OpenAPI 3.1, for generators of clients and other tools.",
            {}),
       page("/llms.txt", "The whole API in one plain text, for agents.",
+           {.content_type = "text/plain; charset=utf-8"}),
+      page("/llms-full.txt", "The same with an example of each route.",
            {.content_type = "text/plain; charset=utf-8"}),
       page("/docs", "Leads to this page in the language that `Accept-Language` prefers.",
            {.status = 302, .content_type = html}),

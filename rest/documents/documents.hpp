@@ -14,6 +14,7 @@ namespace statushive::rest {
 struct documents {
   std::string openapi_json;  ///< OpenAPI 3.1.
   std::string llms_txt;      ///< The whole API as one plain text, in English.
+  std::string llms_full_txt;  ///< The same with examples.
   std::string docs_en;       ///< HTML, without scripts.
   std::string docs_fr;
   /// The digest of the pages' one style sheet, as Content-Security-Policy names it: `sha256-...`.

@@ -49,8 +49,9 @@ void append(std::string& to, const prose_section& section) {
 /// Writes the reference part.
 class reference_writer {
  public:
-  reference_writer(const outline& routes, const std::vector<route_kind>& kinds, translator& words)
-      : routes_(routes), kinds_(kinds), words_(words) {}
+  reference_writer(const outline& routes, const std::vector<route_kind>& kinds, translator& words,
+                   llms_extent extent)
+      : routes_(routes), kinds_(kinds), words_(words), extent_(extent) {}
 
   std::string take() && { return std::move(out_); }
 
@@ -151,6 +152,7 @@ class reference_writer {
     if (route.conditions == conditions::idempotency_key) out_ += "\nTakes `Idempotency-Key`.\n";
     add_answer(about);
     add_errors(about);
+    if (extent_ == llms_extent::brief) return;
     for (const auto& one : examples_of(about, earlier))
       out_ += "\n```sh\n" + one.script + "\n```\n";
   }
@@ -241,6 +243,7 @@ class reference_writer {
   const outline& routes_;
   const std::vector<route_kind>& kinds_;
   translator& words_;
+  llms_extent extent_;
   std::map<std::string, std::string> bodies_;  ///< The route that first took these fields.
   std::set<std::string> told_;                 ///< Fields of objects, and plain ones of answers.
   std::string out_;
@@ -250,14 +253,15 @@ class reference_writer {
 
 }  // namespace
 
-std::string llms_text_of(const outline& routes, std::string_view version) {
+std::string llms_text_of(const outline& routes, std::string_view version, llms_extent extent) {
   translator words(language::english);
   std::string text = "# StatusHive API " + std::string(version) + "\n\n> " +
                      std::string(introduction_sentence()) + '\n';
   text += heading("Start") +
-          "\nThe examples run in a shell, in this order; what would change "
-          "the cluster itself is a comment.\n\n```sh\n" +
-          opening_script() + "\n```\n";
+          (extent == llms_extent::brief ? ""
+                                        : "\nThe examples run in a shell, in this order; what "
+                                          "would change the cluster itself is a comment.\n") +
+          "\n```sh\n" + opening_script() + "\n```\n";
   for (const auto& section : conventions(words))
     append(text, section);
   text += heading("Error codes") + '\n';
@@ -277,14 +281,15 @@ std::string llms_text_of(const outline& routes, std::string_view version) {
       "\nA parameter or field that stands without an explanation has it further up, fields of "
       "bodies with the object that has them, too. Who may use a route is said where it is another "
       "than for the route before.\n";
-  reference_writer reference(routes, kinds, words);
+  reference_writer reference(routes, kinds, words, extent);
   const std::span groups(routes.groups());
   for (size_t i = 0; i < groups.size(); ++i)
     reference.add(groups[i], groups.first(i + 1));
   const std::string origin(origin_mark);
   return text + std::move(reference).take() + "\n## Documents\n\n- [OpenAPI](" + origin +
          "/openapi.json): the same as OpenAPI 3.1\n- [Pages](" + origin +
-         "/en/docs): the same for people\n";
+         "/en/docs): the same for people\n- [Full text](" + origin +
+         "/llms-full.txt): with an example of each route\n";
 }
 
 }  // namespace statushive::rest

@@ -39,7 +39,7 @@ json::object plain_schema(field_type type, const field& about) {
     case field_type::choice: return choice_schema(about);
     case field_type::id: return {{"type", "string"}, {"format", "uuid"}};
     case field_type::time: return {{"type", "string"}, {"format", "date-time"}};
-    case field_type::object: return {{"type", "object"}};
+    case field_type::object: return {{"type", "object"}, {"additionalProperties", true}};
     case field_type::text:
     case field_type::list: break;
   }

@@ -50,6 +50,7 @@ std::vector<route_kind> route_kinds(const outline& routes) {
       {"but for `GET`", [](about one) { return one.method != http::method::get; }},
       {"with a token, but for `GET`",
        [](about one) { return one.needs != access::open && one.method != http::method::get; }},
+      {"with a query", [](about one) { return !one.query.empty(); }},
       {"with a body", [](about one) { return !one.bodies.empty(); }},
       {"that editors may use", [](about one) { return one.needs == access::write; }},
       {"with `If-Match`", [](about one) { return one.conditions == conditions::if_match; }},

@@ -4,7 +4,7 @@ statushive_library(
   SOURCES
     conventions/answer.cpp api.cpp api_key_handler.cpp audit_handler.cpp backup_handler.cpp conventions/authentication.cpp cluster_handler.cpp conventions/content_type.cpp
     conventions/cors.cpp document_handler.cpp conventions/error_response.cpp event_handler.cpp health_handler.cpp history_handler.cpp incident_handler.cpp
-    metrics_handler.cpp
+    metrics_handler.cpp notification_handler.cpp public/link_handler.cpp
     monitor_handler.cpp conventions/request_limits.cpp conventions/request_terms.cpp conventions/serving.cpp session_handler.cpp settings_handler.cpp
     conventions/source_address.cpp status_page_handler.cpp storage_handler.cpp user_handler.cpp
     public/badge_handler.cpp conventions/outside_address.cpp conventions/page_visit.cpp conventions/preferences.cpp public/public_page_handler.cpp

@@ -19,8 +19,10 @@
 #include "rest/handlers/incident_handler.hpp"
 #include "rest/handlers/metrics_handler.hpp"
 #include "rest/handlers/monitor_handler.hpp"
+#include "rest/handlers/notification_handler.hpp"
 #include "rest/handlers/owned_handler.hpp"
 #include "rest/handlers/public/badge_handler.hpp"
+#include "rest/handlers/public/link_handler.hpp"
 #include "rest/handlers/public/public_page_handler.hpp"
 #include "rest/handlers/session_handler.hpp"
 #include "rest/handlers/settings_handler.hpp"
@@ -47,6 +49,7 @@ std::vector<api_route> resource_routes(const api_gateways& gateways, const api_o
   add(incident_routes(gateways.incidents));
   std::apply([&](auto&... each) { (add(owned_routes(each)), ...); }, gateways.owned);
   add(status_page_routes(gateways.status_pages));
+  add(notification_routes(gateways.notifications));
   add(event_routes(gateways.events));
   add(api_key_routes(gateways.api_keys));
   add(user_routes(gateways.users));
@@ -56,8 +59,9 @@ std::vector<api_route> resource_routes(const api_gateways& gateways, const api_o
   add(storage_routes(gateways.storage));
   add(backup_routes(gateways.backups));
   add(public_page_routes({gateways.public_pages, gateways.sessions, outside_of(options)}));
+  add(link_routes(gateways.notifications));
   add(badge_routes(gateways.public_pages));
-  add(health_routes(gateways.cluster));
+  add(health_routes(gateways.cluster, gateways.notifications));
   add(metrics_routes(options.metrics));
   return declared;
 }

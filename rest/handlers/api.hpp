@@ -14,6 +14,7 @@
 #include "actors/gateway/history_gateway.hpp"
 #include "actors/gateway/incident_gateway.hpp"
 #include "actors/gateway/monitor_gateway.hpp"
+#include "actors/gateway/notification_gateway.hpp"
 #include "actors/gateway/owned_gateway.hpp"
 #include "actors/gateway/public_page_gateway.hpp"
 #include "actors/gateway/session_gateway.hpp"
@@ -47,6 +48,7 @@ struct api_gateways {
   backup_gateway& backups;
   public_page_gateway& public_pages;
   event_gateway& events;
+  notification_gateway& notifications;
 };
 
 struct api_options {

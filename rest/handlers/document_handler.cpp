@@ -53,8 +53,9 @@ http::response document_at(std::string_view pattern, const documents& all,
                            const std::string& address) {
   if (pattern == "/en/docs") return page(addressed(all.docs_en, address), all.style_digest);
   if (pattern == "/fr/docs") return page(addressed(all.docs_fr, address), all.style_digest);
-  if (pattern == "/llms.txt") {
-    return document("text/plain; charset=utf-8", addressed(all.llms_txt, address));
+  if (pattern.starts_with("/llms")) {
+    const auto& text = pattern == "/llms.txt" ? all.llms_txt : all.llms_full_txt;
+    return document("text/plain; charset=utf-8", addressed(text, address));
   }
   return document("application/json", addressed(all.openapi_json, address));
 }

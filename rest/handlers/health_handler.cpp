@@ -5,7 +5,8 @@
 
 namespace statushive::rest {
 
-std::vector<api_route> health_routes(const cluster_gateway& cluster) {
+std::vector<api_route> health_routes(const cluster_gateway& cluster,
+                                     const notification_gateway& notifications) {
   return {
       {.about = {.method = http::method::get,
                  .pattern = "/healthz",
@@ -23,10 +24,12 @@ std::vector<api_route> health_routes(const cluster_gateway& cluster) {
                      "Says whether the node can serve: it knows a leader, and its disk takes "
                      "writes.",
                  .answer = answering(200, readiness_resource()),
-                 .errors = {"no_leader", "no_space", "stopping"}},
+                 .errors = {"no_leader", "no_space", "sender_stalled", "stopping"}},
        .handler =
-           [&cluster](const api_request&, const answer& to) {
-             to.with<void>(200, rendering(readiness_resource()))(cluster.readiness());
+           [&cluster, &notifications](const api_request&, const answer& to) {
+             const auto ready = cluster.readiness();
+             to.with<void>(
+                 200, rendering(readiness_resource()))(ready ? notifications.readiness() : ready);
            }},
   };
 }

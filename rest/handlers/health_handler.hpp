@@ -1,12 +1,14 @@
 #pragma once
 
 #include "actors/gateway/cluster_gateway.hpp"
+#include "actors/gateway/notification_gateway.hpp"
 #include "rest/handlers/conventions/api_route.hpp"
 
 namespace statushive::rest {
 
-/// Whether the process runs and whether it can serve, for probes. The gateway must outlive the
+/// Whether the process runs and whether it can serve, for probes. The gateways must outlive the
 /// routes.
-[[nodiscard]] std::vector<api_route> health_routes(const cluster_gateway& cluster);
+[[nodiscard]] std::vector<api_route> health_routes(const cluster_gateway& cluster,
+                                                   const notification_gateway& notifications);
 
 }  // namespace statushive::rest

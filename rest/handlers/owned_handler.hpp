@@ -24,6 +24,8 @@ template <owned_spec Spec>
   const auto fields = owned_fields<Spec>().fields();
   const std::string collection(kind.collection);
   const auto member = collection + "/:id";
+  std::vector<std::string_view> refusals = {"not_owner"};
+  if (!kind.in_use.empty()) refusals.push_back(kind.in_use);
   return {
       {.about = {.method = get,
                  .pattern = collection,
@@ -48,7 +50,7 @@ template <owned_spec Spec>
                  .answer = answering(201, one),
                  .conditions = conditions::idempotency_key,
                  .has_etag = true,
-                 .errors = {kind.full}},
+                 .errors = {kind.full, "not_owner"}},
        .handler =
            [&gateway](const api_request& request, const answer& to) {
              constexpr auto describe = [](const resource& made) {
@@ -97,7 +99,7 @@ template <owned_spec Spec>
                  .summary = kind.deletes.english,
                  .answer = answering(200, deletion_resource()),
                  .conditions = conditions::if_match,
-                 .errors = {"not_owner"}},
+                 .errors = refusals},
        .handler =
            [&gateway](const api_request& request, const answer& to) {
              gateway.remove(request.who, request.id<strong_id<Spec>>(),

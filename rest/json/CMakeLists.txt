@@ -7,7 +7,9 @@ statushive_library(
     history/measured_fields.hpp history/series_fields.hpp history/stats_fields.hpp history/time_range_parameters.hpp
     monitor_fields.hpp outcome_fields.hpp paging.hpp plan_fields.hpp public_page_fields.hpp session_fields.hpp
     settings_fields.hpp storage_fields.hpp user_fields.hpp
+    notifications/channel_fields.hpp notifications/notification_fields.hpp
   SOURCES
+    notifications/channel_fields.cpp notifications/notification_fields.cpp
     routes/access_rule.cpp api_key_fields.cpp audit_fields.cpp backup_fields.cpp cluster_fields.cpp history/csv_writer.cpp
     routes/error_codes.cpp event_fields.cpp history/export_fields.cpp history/heartbeat_fields.cpp incident_fields.cpp
     owned_fields.cpp monitor_fields.cpp outcome_fields.cpp

@@ -62,7 +62,14 @@ constexpr auto actions = std::to_array<std::string_view>({"create_monitor",
                                                           "delete_incident_template",
                                                           "create_status_page",
                                                           "update_status_page",
-                                                          "delete_status_page"});
+                                                          "delete_status_page",
+                                                          "create_channel",
+                                                          "update_channel",
+                                                          "delete_channel",
+                                                          "create_notification_rule",
+                                                          "update_notification_rule",
+                                                          "delete_notification_rule",
+                                                          "acknowledge_alert"});
 constexpr int64_t resource_id_characters_max = 64;
 constexpr int64_t source_address_characters_max = 64;
 
@@ -150,6 +157,9 @@ constexpr auto kinds = std::to_array<audited_kind>({
     {"incident_template",
      show_decoded<decode<incident_template>, owned_fields<incident_template_spec>>},
     {"status_page", show_decoded<decode<status_page>, status_page_resource>},
+    {"channel", show_decoded<decode<channel>, owned_fields<channel_spec>>},
+    {"notification_rule",
+     show_decoded<decode<notification_rule>, owned_fields<notification_rule_spec>>},
     {"cluster", show_decoded<decode<settings>, settings_resource>},
 });
 

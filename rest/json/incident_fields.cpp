@@ -115,11 +115,12 @@ constexpr resource_field<report, input> incident_table[] = {
     {{.name = "acknowledged_by",
       .type = id,
       .is_nullable = true,
-      .meaning = {"The user who works on it; null when nobody said so.",
-                  "L'utilisateur qui s'en occupe ; null si personne ne l'a indiqué."}},
+      .meaning = {"The user who works on it; null when nobody said so, or somebody by a link.",
+                  "L'utilisateur qui s'en occupe ; null si personne ne l'a indiqué, ou quelqu'un "
+                  "par un lien."}},
      [](json_writer& to, const report& from) {
        const auto& seen = from.incident.acknowledged;
-       seen ? to.value(seen->by) : to.null();
+       seen ? show_or_null(to, seen->by) : to.null();
      }},
     {{.name = "acknowledged_at",
       .type = time,

@@ -146,8 +146,12 @@ class page_writer {
     const auto& zone = page_.page.spec.time_zone;
     std::string html = "<footer><p>" + escaped(filled(words.times_in, {zone}));
     if (zone != "UTC") html += " " + escaped(words.days_in_utc);
-    return html + "</p><p><a href=\"" + path + "/feed.atom\">" + escaped(words.feed) +
-           "</a> <a href=\"" + path + ".json\">JSON</a> <span>StatusHive</span></p></footer>\n";
+    html += "</p><p>";
+    if (takes_subscribers(page_.page.spec)) {
+      html += "<a href=\"" + path + "/subscribe\">" + escaped(words.subscribe) + "</a> ";
+    }
+    return html + "<a href=\"" + path + "/feed.atom\">" + escaped(words.feed) + "</a> <a href=\"" +
+           path + ".json\">JSON</a> <span>StatusHive</span></p></footer>\n";
   }
 
   const public_page& page_;

@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <string>
 
+#include "actors/zones/wall_clock.hpp"
 #include "proto/model/status_page.hpp"
-#include "rest/public/page_zone.hpp"
 #include "rest/public/phrases.hpp"
 
 namespace statushive::rest {
@@ -18,7 +18,7 @@ class page_text {
       : language_(page.language), words_(&phrases_of(page.language)), zone_(page.time_zone) {}
 
   [[nodiscard]] const phrases& words() const { return *words_; }
-  [[nodiscard]] const page_zone& zone() const { return zone_; }
+  [[nodiscard]] const wall_clock& zone() const { return zone_; }
 
   /// `1,440`
   [[nodiscard]] std::string number(uint64_t value) const;
@@ -48,7 +48,7 @@ class page_text {
 
   page_language language_;
   const phrases* words_;
-  page_zone zone_;
+  wall_clock zone_;
 };
 
 }  // namespace statushive::rest

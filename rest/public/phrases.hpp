@@ -69,6 +69,7 @@ struct phrases {
   std::string_view times_in;
   std::string_view days_in_utc;
   std::string_view feed;
+  std::string_view subscribe;
   std::string_view connection_lost;  ///< `{}` is put in by the page's script.
   std::string_view page_updated;
 

@@ -6,7 +6,7 @@ statushive_library(
     cluster/shard_store.hpp incidents/incident_store.hpp incidents/outage_rows.hpp
     keys.hpp listing.hpp monitors/monitor_store.hpp monitors/transition_store.hpp owned/owned_store.hpp pages/status_page_store.hpp
     records/audit_store.hpp records/bounded_table.hpp records/event_store.hpp records/idempotency_store.hpp replicated_state.hpp
-    row_check.hpp tables.hpp
+    notifications/notification_rows.hpp row_check.hpp tables.hpp
   SOURCES
     accounts/account_store.cpp accounts/account_sweep.cpp accounts/api_key_store.cpp apply_context.cpp records/audit_store.cpp
     incidents/automatic_incident_store.cpp records/bounded_table.cpp
@@ -17,5 +17,7 @@ statushive_library(
     records/request_store.cpp row_check.cpp
     accounts/session_store.cpp cluster/settings_store.cpp cluster/shard_store.cpp pages/status_page_store.cpp tables.cpp
     monitors/transition_store.cpp accounts/user_rows.cpp accounts/user_store.cpp
+    notifications/alert_store.cpp notifications/channel_store.cpp notifications/comparison.cpp notifications/delivery_store.cpp notifications/notification_rows.cpp
+    notifications/outbox.cpp notifications/review_store.cpp notifications/storms.cpp notifications/subscriber_store.cpp
   APART row_check.cpp accounts/session_store.cpp
   PUBLIC storage_database proto_model)

@@ -31,6 +31,8 @@ class apply_context {
   table_writer& rows;
   std::vector<event> events;
   std::optional<audit_record> audit;
+  std::vector<channel_id> stirred;  ///< For which something else waits than before.
+  uint32_t notifications_made = 0;
 
   [[nodiscard]] timestamp now() const { return asked_.proposed_at; }
   /// The revision of every resource that this command changes.

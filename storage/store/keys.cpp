@@ -180,6 +180,12 @@ std::string_view after_expiry(std::string_view key) {
   return key.substr(sizeof(uint64_t));
 }
 
+std::string expiry_key(timestamp expires_at, std::string_view rest) {
+  std::string key;
+  append_time(key, expires_at);
+  return key.append(rest);
+}
+
 result<timestamp> expiry_of_key(std::string_view key) {
   const auto bits = decode_u64(key.substr(0, 8));
   if (!bits) return bits.failure();

@@ -72,6 +72,19 @@ namespace statushive::storage {
 //   64 status_pages_by_monitor monitor | page                       empty
 //   65 status_page_counts      account                              pages(4)
 //   66 loose_ends              account | kind(1) | monitor or page  empty; deleted, and still named
+//   70 channels                channel                              Channel
+//   71 channels_by_name        account | name 00 | channel          empty
+//   72 channel_counts          account                              channels(4)
+//   73 channel_states          channel                              ChannelState
+//   74 rules                   rule                                 NotificationRule
+//   75 rules_by_name           account | name 00 | rule             empty
+//   76 alerts                  account | subject                    Alert
+//   77 reviews                 due(8) | review_kind(1) | id | more  empty (a bounded_table)
+//   78 notifications           notification                         Notification
+//   79 notifications_by_account account | notification               channel | subject | state(1)
+//   7a notifications_by_expiry expires_at(8) | account | notification empty (a bounded_table); the finished ones
+//   7b outbox                  channel | rank(1) | notification      OutboxEntry; those that wait
+//   7c subscribers             page | subscriber                    Subscriber
 // clang-format on
 
 enum class table : uint8_t {
@@ -123,6 +136,19 @@ enum class table : uint8_t {
   status_pages_by_monitor = 0x64,
   status_page_counts = 0x65,
   loose_ends = 0x66,
+  channels = 0x70,
+  channels_by_name = 0x71,
+  channel_counts = 0x72,
+  channel_states = 0x73,
+  rules = 0x74,
+  rules_by_name = 0x75,
+  alerts = 0x76,
+  reviews = 0x77,
+  notifications = 0x78,
+  notifications_by_account = 0x79,
+  notifications_by_expiry = 0x7a,
+  outbox = 0x7b,
+  subscribers = 0x7c,
 };
 
 /// Rows of the table `meta`.
@@ -142,6 +168,8 @@ enum class meta_row : uint8_t {
   audit_mark = 18,
   request_mark = 19,
   idempotency_mark = 20,
+  review_mark = 21,
+  notification_mark = 22,
 };
 
 inline constexpr char current_layout = 1;
@@ -199,6 +227,13 @@ template <class Id>
 [[nodiscard]] std::string page_incident_key(const status_page_id& page, const incident_id& id);
 [[nodiscard]] std::string automatic_incident_key(bool is_open, const incident_id& id);
 [[nodiscard]] std::string monitor_page_key(const monitor_id& monitor, const status_page_id& page);
+
+template <class First, class Second>
+[[nodiscard]] std::string pair_key(const strong_id<First>& first, const strong_id<Second>& second) {
+  return std::string(first.raw()).append(second.raw());
+}
+/// What expiry_of_key and after_expiry take apart.
+[[nodiscard]] std::string expiry_key(timestamp expires_at, std::string_view rest);
 
 /// The id at the end of an index table's key. Errors: corruption.
 template <class Id>

@@ -13,6 +13,11 @@
 #include "storage/store/incidents/automatic_incident_store.hpp"
 #include "storage/store/incidents/incident_store.hpp"
 #include "storage/store/monitors/monitor_store.hpp"
+#include "storage/store/notifications/alert_store.hpp"
+#include "storage/store/notifications/channel_store.hpp"
+#include "storage/store/notifications/delivery_store.hpp"
+#include "storage/store/notifications/review_store.hpp"
+#include "storage/store/notifications/subscriber_store.hpp"
 #include "storage/store/owned/owned_store.hpp"
 #include "storage/store/pages/status_page_store.hpp"
 #include "storage/store/records/audit_store.hpp"
@@ -39,6 +44,7 @@ command_result dispatch(const command& asked, apply_context& context) {
   if (!known) return known.failure();
   if (*known) return **std::move(known);
   auto outcome = std::visit([&](const auto& body) { return apply(body, context); }, asked.body);
+  if (auto told = heed_events(context); !told) return told.failure();
   if (outcome && asked.idempotency) {
     if (auto kept = remember_creation(asked, context); !kept) return kept.failure();
   }
@@ -100,7 +106,8 @@ result<applied_command> replicated_state::apply(uint64_t index, std::string_view
     auto written = write_traces(index, *asked, context, outcome, limits_);
     if (!written) return written.failure();
   }
-  return applied_command{std::move(outcome), std::move(context.events), false};
+  return applied_command{std::move(outcome), std::move(context.events), false,
+                         std::move(context.stirred)};
 }
 
 }  // namespace statushive::storage

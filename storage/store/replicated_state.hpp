@@ -16,6 +16,7 @@ struct applied_command {
   std::vector<event> events;  ///< Numbered from 0 within the command's index.
   /// The request had been applied before: nothing changed, the first answer is given.
   bool was_repeated = false;
+  std::vector<channel_id> stirred = {};  ///< For which something else waits than before.
 };
 
 /// That the state, if there is one, has the index tables that this build writes; asked before

@@ -11,6 +11,7 @@
 #include "proto/model/incident_template.hpp"
 #include "proto/model/member.hpp"
 #include "proto/model/monitor.hpp"
+#include "proto/model/notifications/alert.hpp"
 #include "proto/model/settings.hpp"
 #include "proto/model/shard.hpp"
 #include "proto/model/status_page.hpp"
@@ -47,6 +48,8 @@ bool is_meta(std::string_view key, std::string_view value) {
     case meta_row::event_mark:
     case meta_row::audit_mark:
     case meta_row::request_mark:
+    case meta_row::review_mark:
+    case meta_row::notification_mark:
     case meta_row::idempotency_mark: return key.size() == 1 && value.size() >= sizeof(uint64_t);
   }
   return false;
@@ -71,6 +74,11 @@ bool is_by_name(std::string_view key, std::string_view value) {
 template <size_t KeyBytes, size_t ValueBytes>
 bool is_sized(std::string_view key, std::string_view value) {
   return key.size() == KeyBytes && value.size() == ValueBytes;
+}
+
+template <size_t KeyBytes, class Value>
+bool is_record_under(std::string_view key, std::string_view value) {
+  return key.size() == KeyBytes && decode<Value>(value);
 }
 
 struct checked_table {
@@ -202,6 +210,26 @@ constexpr std::array tables{
     checked_table{table::status_page_counts, "counts of status pages",
                   is_sized<id_bytes, sizeof(uint32_t)>},
     checked_table{table::loose_ends, "deletions under way", is_sized<2 * id_bytes + 1, 0>},
+    checked_table{table::channels, "channels", is_own<channel, decode<channel>>},
+    checked_table{table::channels_by_name, "channels by name", is_by_name},
+    checked_table{table::channel_counts, "channel counts", is_sized<id_bytes, sizeof(uint32_t)>},
+    checked_table{table::channel_states, "channel states",
+                  is_record_under<id_bytes, channel_state>},
+    checked_table{table::rules, "rules", is_own<notification_rule, decode<notification_rule>>},
+    checked_table{table::rules_by_name, "rules by name", is_by_name},
+    checked_table{table::alerts, "alerts", is_record_under<2 * id_bytes, alert>},
+    checked_table{table::reviews, "reviews",
+                  [](std::string_view key, std::string_view value) {
+                    return key.size() > time_bytes + id_bytes && value.empty();
+                  }},
+    checked_table{table::notifications, "notifications",
+                  is_own<notification, decode<notification>>},
+    checked_table{table::notifications_by_account, "notifications by account",
+                  is_sized<2 * id_bytes, 2 * id_bytes + 1>},
+    checked_table{table::notifications_by_expiry, "notifications by expiry",
+                  is_sized<time_bytes + 2 * id_bytes, 0>},
+    checked_table{table::outbox, "outbox", is_record_under<2 * id_bytes + 1, outbox_entry>},
+    checked_table{table::subscribers, "subscribers", is_record_under<2 * id_bytes, subscriber>},
 };
 
 const checked_table* find(table rows) {

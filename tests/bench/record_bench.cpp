@@ -32,6 +32,33 @@ void measure(const std::string& name, int calls, Do once) {
   bench::print_figure(name, best * 1e9, "ns");
 }
 
+/// Keys and values of the tables of notifications, for 100,000 monitors with 3 channels.
+void measure_notification_state() {
+  constexpr int count = 100'000;
+  tests::store_fixture state;
+  state.bootstrap();
+  const auto print = [&](const std::string& name) {
+    size_t bytes = 0;
+    for (const auto& [key, value] : state.rows.rows())
+      bytes += static_cast<storage::table>(key[1]) >= storage::table::channels
+                   ? key.size() + value.size()
+                   : 0;
+    bench::print_figure("100,000 monitors x 3 channels, " + name, static_cast<double>(bytes), "B");
+  };
+  channel_spec hook;
+  hook.name = hook.type = "webhook";
+  for (int i = 0; i < 3; ++i)
+    state.apply(state.by_node(), create_channel{state.make_id<channel_id>(), state.owner.id, hook});
+  std::vector<monitor_id> all(count);
+  for (auto& id : all)
+    id = state.add_monitor("Shop of the month").id;
+  for (const auto to : {monitor_state::up, monitor_state::down}) {
+    for (const auto& id : all)
+      state.apply(state.by_node(), state.transition(state.stored(id), to));
+    print(to == monitor_state::up ? "all up" : "all down, none sent");
+  }
+}
+
 }  // namespace
 
 int main() {
@@ -57,4 +84,5 @@ int main() {
     const auto done = state.apply(state.by_node(), state.transition(state.stored(value.id), to));
     if (!done.outcome) bench::give_up(done.outcome.failure().message());
   });
+  measure_notification_state();
 }

@@ -44,6 +44,14 @@ set_tests_properties(integration/documents integration/page_samples PROPERTIES T
 set_property(TEST integration/page_samples APPEND PROPERTY
              ENVIRONMENT STATUSHIVE_SAMPLE_PAGES=$<TARGET_FILE:write_sample_pages>)
 
+foreach(name alerts faults mail providers)
+  statushive_integration_test(notifications/${name} ${npm_run} ${npm_packages} ${CMAKE_BINARY_DIR}/tests/${name}
+                              notifications/${name}.mjs)
+endforeach()
+set_property(TEST integration/notifications/providers APPEND PROPERTY
+             ENVIRONMENT STATUSHIVE_BUILT_IN_TYPES=${CMAKE_SOURCE_DIR}/actors/channels/channels.toml)
+set_tests_properties(integration/notifications/faults PROPERTIES PROCESSORS 3)
+
 foreach(name IN LISTS suites_alone)
   set_tests_properties(integration/${name} PROPERTIES RUN_SERIAL ON)
 endforeach()

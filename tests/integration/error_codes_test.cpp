@@ -43,6 +43,7 @@ const std::set<std::string> caused_by_faults = {"backup_running",
                                                 "not_a_voter",
                                                 "not_in_sync",
                                                 "outcome_unknown",
+                                                "sender_stalled",
                                                 "overloaded",
                                                 "quorum_at_risk",
                                                 "shard_changed",
@@ -221,6 +222,27 @@ struct fixture {
     expect("too_many_incident_templates", last);
   }
 
+  void cause_refusals_of_channels() {
+    const object hook{
+        {"name", "n"}, {"type", "webhook"}, {"active", false}, {"settings", object{{"url", url}}}};
+    const auto id_in = [](const api_answer& made, const char* name) {
+      return std::string(boost::json::parse(made.body).at(name).at("id").as_string());
+    };
+    const auto gone = "/api/channels/" + id_in(admin.post("/api/channels", hook), "channel");
+    const auto test = id_in(admin.post(gone + "/test", object{}), "notification");
+    BOOST_TEST(admin.del(gone).status == 200);
+    expect("notification_outdated", admin.post("/api/notifications/" + test + "/retry", object{}));
+    const auto named = id_in(admin.post("/api/channels", hook), "channel");
+    const object rule{{"name", "n"}, {"channel_ids", array{named}}};
+    for (int n = 0; n < 100; ++n) {
+      BOOST_TEST(admin.post("/api/channels", hook).status == (n < 99 ? 201 : 429));
+      BOOST_TEST(admin.post("/api/notification-rules", rule).status == 201);
+    }
+    expect("too_many_channels", admin.post("/api/channels", hook));
+    expect("too_many_notification_rules", admin.post("/api/notification-rules", rule));
+    expect("channel_in_use", admin.del("/api/channels/" + named));
+  }
+
   void cause_refusals_of_load() {
     std::vector<std::future<api_answer>> logins;
     for (int n = 0; n < 40; ++n) {
@@ -264,6 +286,7 @@ BOOST_FIXTURE_TEST_CASE(every_documented_error_code_can_be_caused, fixture) {
   cause_denials();
   cause_refusals_of_a_cluster_of_one();
   cause_refusals_of_names();
+  cause_refusals_of_channels();
   cause_refusals_of_load();
   cause_refusals_of_apikeys();
   for (const auto& code : documented) {

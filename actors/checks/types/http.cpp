@@ -92,6 +92,7 @@ void http_check::ask() {
 void http_check::on_transfer_end(transfer_facts facts) {
   transfer_ = nullptr;
   if (!facts.refusal.empty()) return fail(blocked(facts.refused_address, facts.refusal));
+  if (facts.certificate.own && facts.status != 0) note_certificate(*facts.certificate.own);
   auto found = classify_transfer(facts, context());
   if (!found) return succeed(facts.status);
   const bool has_time = std::chrono::steady_clock::now() < deadline();

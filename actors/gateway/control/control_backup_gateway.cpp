@@ -55,9 +55,16 @@ class control_backup_gateway::ledger {
       case outcome::completed:
         ++now_.completed;
         now_.completed_at = when;
+        now_.latest_failure.clear();
         break;
-      case outcome::failed: ++now_.failed; break;
-      case outcome::abandoned: ++now_.abandoned; break;
+      case outcome::failed:
+        ++now_.failed;
+        now_.latest_failure = "its latest backup failed";
+        break;
+      case outcome::abandoned:
+        ++now_.abandoned;
+        now_.latest_failure = "its latest backup was broken off by whoever fetched it";
+        break;
     }
   }
   [[nodiscard]] statistics read() const {

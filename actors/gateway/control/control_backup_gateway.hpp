@@ -36,6 +36,7 @@ class control_backup_gateway final : public backup_gateway {
     uint64_t refused = 0;    ///< Another one was being made.
     uint64_t bytes = 0;
     std::optional<timestamp> completed_at;  ///< The latest one.
+    std::string latest_failure;             ///< Since the latest one that was completed.
     bool is_running = false;
     static const figure_rows<statistics> figures;
   };

@@ -12,6 +12,19 @@
 
 namespace statushive {
 
+/// What a node adds to a change, or refuses, with what `apply` does not have: keys, files, time
+/// zones. Specialised for the kinds that need it; lives for one change.
+template <class Spec>
+struct completion {
+  /// `before` is null at a creation.
+  [[nodiscard]] static result<void> complete(const gateway_services&, const caller&,
+                                             const Spec* /*before*/, changes<Spec>&) {
+    return {};
+  }
+  /// Adds what only the answer to the creation shows.
+  static void reveal(Spec& /*made*/) {}
+};
+
 /// owned_gateway over the node's control plane.
 template <class Spec>
 class control_owned_gateway final : public owned_gateway<Spec> {
@@ -41,10 +54,18 @@ class control_owned_gateway final : public owned_gateway<Spec> {
     if (services_.is_stopping) return answer(refused_stopping());
     if (auto allowed = require_role(who, role::editor); !allowed) return answer(allowed.failure());
     if (auto sound = validate(spec); !sound) return answer(sound.failure());
-    services_.proposer.propose(who,
-                               create_owned<Spec>{services_.proposer.template make_id<id_type>(),
-                                                  who.account, std::move(spec)},
-                               told_to(std::move(answer), decode<resource>));
+    auto all = changes<Spec>::to(std::move(spec));
+    completion<Spec> added;
+    if (auto whole = added.complete(services_, who, nullptr, all); !whole)
+      return answer(whole.failure());
+    const auto id = services_.proposer.template make_id<id_type>();
+    const reply<resource> show = [added, id, answer = std::move(answer)](result<resource> made) {
+      // Another id: an earlier request with the same idempotency key made it.
+      if (made && made->id == id) added.reveal(made->spec);
+      answer(std::move(made));
+    };
+    services_.proposer.propose(who, create_owned<Spec>{id, who.account, all.applied_to({})},
+                               told_to(show, decode<resource>));
   }
 
   void update(const caller& who, const id_type& id, changes<Spec> patch,
@@ -53,6 +74,9 @@ class control_owned_gateway final : public owned_gateway<Spec> {
     if (!subject) return answer(subject.failure());
     if (auto sound = validate(patch.applied_to(subject->spec)); !sound) {
       return answer(sound.failure());
+    }
+    if (auto whole = completion<Spec>().complete(services_, who, &subject->spec, patch); !whole) {
+      return answer(whole.failure());
     }
     services_.proposer.propose(who, update_owned<Spec>{id, std::move(patch)},
                                told_to(std::move(answer), decode<resource>));

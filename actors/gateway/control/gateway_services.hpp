@@ -11,6 +11,9 @@ namespace statushive::cluster {
 class cluster_key;
 class control_plane;
 }  // namespace statushive::cluster
+namespace statushive::notify {
+class notifier;
+}
 
 namespace statushive {
 
@@ -29,6 +32,7 @@ struct gateway_services {
   /// Reads that wait for other nodes.
   job_thread& peer_reads;
   const std::atomic<bool>& is_stopping;  ///< Then every call is answered with refused_stopping().
+  notify::notifier* notifier = nullptr;  ///< For the gateways of channels and notifications.
 };
 
 /// Answers with what `read()` gives, or why it had no turn.

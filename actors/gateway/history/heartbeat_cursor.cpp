@@ -2,7 +2,7 @@
 
 #include <cstdint>
 
-#include "actors/gateway/identity/base64url.hpp"
+#include "cluster/identity/base64url.hpp"
 
 namespace statushive {
 namespace {

@@ -9,7 +9,7 @@
 #include <boost/json/value.hpp>
 #include <sodium.h>
 
-#include "actors/gateway/identity/base64url.hpp"
+#include "cluster/identity/base64url.hpp"
 
 namespace statushive {
 namespace {

@@ -4,7 +4,7 @@
 
 #include <sodium.h>
 
-#include "actors/gateway/identity/base64url.hpp"
+#include "cluster/identity/base64url.hpp"
 
 namespace statushive {
 namespace {

@@ -2,9 +2,9 @@
 
 #include <charconv>
 
-#include "actors/gateway/identity/base64url.hpp"
-#include "actors/gateway/identity/secret_comparison.hpp"
+#include "cluster/identity/base64url.hpp"
 #include "cluster/identity/cluster_key.hpp"
+#include "cluster/identity/secret_comparison.hpp"
 
 namespace statushive {
 namespace {

@@ -5,8 +5,8 @@
 
 #include "actors/gateway/identity/access_token.hpp"
 #include "actors/gateway/identity/api_key_token.hpp"
-#include "actors/gateway/identity/secret_comparison.hpp"
 #include "cluster/control/control_plane.hpp"
+#include "cluster/identity/secret_comparison.hpp"
 #include "storage/store/accounts/account_store.hpp"
 #include "storage/store/accounts/api_key_store.hpp"
 #include "storage/store/accounts/session_store.hpp"

@@ -8,6 +8,7 @@
 #include <CLI/App.hpp>
 
 #include "cluster/ctl/json_answer.hpp"
+#include "proto/vocabulary/text.hpp"
 
 namespace statushive::ctl {
 namespace {
@@ -46,6 +47,11 @@ std::string unescaped(std::string_view text) {
 }
 
 json::value typed_value(const field& about, const std::string& text) {
+  if (about.element == field_type::object) {
+    json::error_code failed;
+    auto objects = json::parse(text, failed);
+    return failed ? json::value(text) : objects;
+  }
   if (about.type == field_type::list) return listed(text);
   if (about.type == field_type::boolean) return text == "true";
   if (about.is_nullable && text.empty()) return nullptr;
@@ -54,6 +60,38 @@ json::value typed_value(const field& about, const std::string& text) {
   const auto read = std::from_chars(text.data(), end, number);
   if (about.type == field_type::integer && read.ec == std::errc() && read.ptr == end) return number;
   return json::string(about.form == text_form::exact ? unescaped(text) : text);
+}
+
+/// `--set NAME=VALUE`, for an object whose members only the server knows.
+void add_members(CLI::App& to, const field& about, const std::shared_ptr<json::object>& body) {
+  const auto take = [body, &about](const std::vector<std::string>& pairs) {
+    auto& members = (*body)[about.name].emplace_object();
+    for (const auto& pair : pairs) {
+      const auto mark = pair.find('=');
+      if (mark == pair.npos) throw CLI::ValidationError("--set", "takes NAME=VALUE");
+      members[folded_name(pair.substr(0, mark))] = pair.substr(mark + 1);
+    }
+  };
+  to.add_option_function<std::vector<std::string>>(
+        "--set", take,
+        meaning_of(about.meaning) +
+            "; repeatable. The value - is asked for, an empty one removes it")
+      ->type_name("NAME=VALUE")
+      ->allow_extra_args(false);
+}
+
+/// `--channel` for `channel_ids`, `--page` for `status_page_id`: so names are taken, too.
+void add_references(CLI::App& to, const field& about, const std::shared_ptr<json::object>& body) {
+  const auto thing = about.name.substr(0, about.name.rfind('_'));
+  const bool is_list = about.type == field_type::list;
+  const auto take = [body, &about, is_list](const std::vector<std::string>& ids) {
+    (*body)[about.name] = typed_value(about, is_list ? joined(ids, ",") : ids.back());
+  };
+  to.add_option_function<std::vector<std::string>>(
+        "--" + std::string(thing.substr(thing.rfind('_') + 1)), take,
+        meaning_of(about.meaning) + (is_list ? "; repeatable" : ""))
+      ->type_name("ID")
+      ->allow_extra_args(false);
 }
 
 }  // namespace
@@ -72,6 +110,11 @@ std::shared_ptr<json::object> add_fields(CLI::App& to, const std::vector<const f
   auto body = std::make_shared<json::object>();
   for (const auto* about : fields) {
     if (!is_settable(*about, purpose)) continue;
+    const bool is_reference = about->type == field_type::id || about->element == field_type::id;
+    if (is_reference || about->type == field_type::object) {
+      (is_reference ? add_references : add_members)(to, *about, body);
+      continue;
+    }
     const bool is_argument = purpose == body_purpose::creation && about->use == field_use::required;
     auto* option = to.add_option_function<std::string>(
         is_argument ? with_case(about->name, '_', std::toupper)
@@ -82,6 +125,7 @@ std::shared_ptr<json::object> add_fields(CLI::App& to, const std::vector<const f
         meaning_of(about->meaning) +
             (about->form == text_form::exact ? R"(; knows \r \n \t \\)" : ""));
     option->required(is_argument)->type_name(about->type == field_type::list ? "TEXT,..." : "TEXT");
+    if (about->element == field_type::object) option->type_name("JSON");
     if (about->type == field_type::integer)
       option->type_name("NUMBER")->check(CLI::Number.description(""));
     if (about->type == field_type::boolean) expect_one_of(*option, {"true", "false"});
@@ -95,6 +139,20 @@ std::shared_ptr<json::object> add_fields(CLI::App& to, const std::vector<const f
     }
   }
   return body;
+}
+
+result<void> read_secrets(const console& io, json::object& body) {
+  for (auto& member : body) {
+    if (!member.value().is_object()) continue;
+    for (auto& one : member.value().get_object()) {
+      if (one.value() != "-") continue;
+      const auto line =
+          io.is_interactive ? io.ask_hidden(std::string(one.key()) + ": ") : read_line(io.in, 8192);
+      if (!line) return line.failure();
+      one.value() = *line;
+    }
+  }
+  return {};
 }
 
 std::string label_of(const field& about) {

@@ -8,6 +8,7 @@
 #include <boost/json/object.hpp>
 
 #include "cluster/ctl/arguments.hpp"
+#include "cluster/ctl/console.hpp"
 #include "proto/fields/record.hpp"
 
 namespace statushive::ctl {
@@ -26,6 +27,10 @@ enum class choice_judge : uint8_t { command_line, server };
 [[nodiscard]] std::shared_ptr<boost::json::object> add_fields(
     CLI::App& to, const std::vector<const field*>& fields, body_purpose purpose,
     choice_judge judge = choice_judge::command_line);
+
+/// Reads each value of `--set NAME=-`, which must not stand in a shell's history: at the terminal,
+/// or a line of the input.
+[[nodiscard]] result<void> read_secrets(const console& io, boost::json::object& body);
 
 /// `expected status`
 [[nodiscard]] std::string label_of(const field& about);

@@ -47,9 +47,16 @@ std::vector<const field*> columns_of(const owned_noun& noun) {
 }
 
 std::string render_standing(const owned_noun& noun, const json::object& answer) {
-  const auto last = shown_value(object_of(answer, noun.words.one), *columns_of(noun).back());
-  return noun.kind().named(answer) + ' ' + std::string(noun.words.effect) + " \"" +
-         printable(last) + "\"\n";
+  const auto& shown = object_of(answer, noun.words.one);
+  if (noun.words.effect.empty()) return noun.kind().named(answer) + " is saved\n";
+  auto text = noun.kind().named(answer) + ' ' + std::string(noun.words.effect) + " \"" +
+              printable(shown_value(shown, *columns_of(noun).back())) + "\"\n";
+  for (const auto& name : texts_of(shown, "secrets")) {
+    const auto generated = text_of(object_of(shown, "settings"), name);
+    if (!generated.empty())
+      text += printable("its " + name + ", shown this once: " + generated) + '\n';
+  }
+  return text;
 }
 
 std::string render_list(const owned_noun& noun, const json::object& answer) {
@@ -106,15 +113,22 @@ void add_noun_of(CLI::App& to, const choose_verb& choose, const owned_noun& noun
 
   auto* create = add_verb(*added, "create", meaning_of(noun.words.creates));
   const auto created = add_fields(*create, named_fields(noun.fields), body_purpose::creation);
-  create->callback(
-      [=] { choose([=](context& with) { return create_one(with, kind, *created, standing); }); });
+  create->callback([=] {
+    choose([=](context& with) {
+      if (auto read = read_secrets(with.io, *created); !read) return read;
+      return create_one(with, kind, *created, standing);
+    });
+  });
 
   auto* update = add_verb(*added, "update", meaning_of(noun.words.updates),
                           "What is not given stays as it is.");
   const auto id = add_id(*update, "Which " + std::string(noun.words.noun));
   const auto changed = add_fields(*update, named_fields(noun.fields), body_purpose::change);
   update->callback([=] {
-    choose([=](context& with) { return update_one(with, kind, *id, *changed, standing); });
+    choose([=](context& with) {
+      if (auto read = read_secrets(with.io, *changed); !read) return read;
+      return update_one(with, kind, *id, *changed, standing);
+    });
   });
   add_delete(*added, choose, kind, meaning_of(noun.words.deletes));
 }

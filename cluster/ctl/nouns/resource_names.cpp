@@ -34,6 +34,9 @@ constexpr std::array kinds = {
     named_kind{"incident", "incident", "/api/incidents", "incidents", "title"},
     named_kind{"incident-template", "template", "/api/incident-templates", "incident_templates",
                "name", "", true},
+    named_kind{"channel", "channel", "/api/channels", "channels", "name", "", true},
+    named_kind{"rule", "rule", "/api/notification-rules", "notification_rules", "name", "", true},
+    named_kind{"notification", "notification", "/api/notifications", "notifications", "title"},
     named_kind{"user", "user", "/api/users", "users", "email"},
     named_kind{"key", "key", "/api/api-keys", "api_keys", "name", "", true},
     named_kind{"member", "to", "/api/cluster/members", "members", "name", "", false, false}};
@@ -133,7 +136,7 @@ bool is_whole_id(const named_kind& kind, const std::string& word) {
 
 result<std::string> id_of(context& with, const named_kind& kind, const std::string& typed) {
   const std::string word(trimmed(typed));
-  if (is_whole_id(kind, word)) return ascii_lower(word);
+  if (word.empty() || is_whole_id(kind, word)) return ascii_lower(word);
   result<search> done = search();
   if (kind.has_filter) {
     done = look_through(with, kind, word, "&name=" + percent_encoded(word));

@@ -100,6 +100,7 @@ constexpr auto texts = std::to_array<translation>({
 
     {"The API as OpenAPI 3.1, for generators of clients and other tools.",
      "L'API au format OpenAPI 3.1, pour les générateurs de clients et autres outils."},
+    {"The same with an example of each route.", "Le même avec un exemple de chaque route."},
     {"The whole API in one plain text, for agents.",
      "Toute l'API en un seul texte brut, pour les agents."},
     {"Leads to this page in the language that `Accept-Language` prefers.",

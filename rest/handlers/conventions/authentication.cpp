@@ -3,8 +3,8 @@
 #include <string>
 #include <string_view>
 
-#include "actors/gateway/identity/secret_comparison.hpp"
 #include "actors/gateway/refusals.hpp"
+#include "cluster/identity/secret_comparison.hpp"
 #include "rest/http/syntax.hpp"
 
 namespace statushive::rest {

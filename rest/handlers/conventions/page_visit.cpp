@@ -89,6 +89,21 @@ page_visitor visitor_of(const session_gateway& sessions, const http::request& re
   return who;
 }
 
+std::optional<std::string> form_field(std::string_view body, std::string_view wanted) {
+  std::string name;
+  std::string value;
+  while (!body.empty()) {
+    const auto pair = body.substr(0, body.find('&'));
+    body.remove_prefix(std::min(pair.size() + 1, body.size()));
+    const auto equals = std::min(pair.find('='), pair.size());
+    const auto given = pair.substr(std::min(equals + 1, pair.size()));
+    if (!http::percent_decode(pair.substr(0, equals), http::plus_sign::space, name)) continue;
+    if (name != wanted) continue;
+    if (http::percent_decode(given, http::plus_sign::space, value)) return value;
+  }
+  return {};
+}
+
 page_visit::page_visit(const http::request& request, const outside_address& outside, answer to)
     : to_(std::move(to)),
       path_(request.path),

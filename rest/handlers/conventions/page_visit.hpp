@@ -25,6 +25,9 @@ struct page_gateways {
 [[nodiscard]] page_visitor visitor_of(const session_gateway& sessions, const http::request& request,
                                       const page_name& which);
 
+/// The field of a form as browsers send it (WHATWG URL, 5.1).
+[[nodiscard]] std::optional<std::string> form_field(std::string_view body, std::string_view wanted);
+
 /// How one visitor wants a page, and where the answer goes. Outlives the request.
 class page_visit {
  public:

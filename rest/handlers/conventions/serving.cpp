@@ -9,6 +9,7 @@
 #include "rest/handlers/conventions/authentication.hpp"
 #include "rest/handlers/conventions/content_type.hpp"
 #include "rest/handlers/conventions/error_response.hpp"
+#include "rest/handlers/conventions/outside_address.hpp"
 #include "rest/handlers/conventions/request_terms.hpp"
 #include "rest/handlers/conventions/source_address.hpp"
 #include "rest/json/routes/error_codes.hpp"
@@ -53,7 +54,7 @@ struct served_route : answer::origin {
 };
 
 result<void> admit_address(const served_route& route, const std::string& address, answer& to) {
-  if (!route.counts_address) return {};
+  if (!route.counts_address && !route.declared.about.counts_address) return {};
   const auto standing = route.shared->limits.take_of_address(address);
   to.limited_by(standing);
   return check_admitted(standing, "address");
@@ -142,6 +143,8 @@ result<api_request> checked_request(const served_route& route, const http::reque
   auto who = admit_caller(route, request, to);
   if (!who) return who.failure();
   who->source_address = std::move(address);
+  if (request.method != http::method::get)
+    who->server_address = outside_address{{}, shared.trusted_proxies}.of(request);
   if (const auto path = check_path(request); !path) return path.failure();
   auto query = parse_query(about.query, declared_parameters(about, request));
   if (!query) return query.failure();

@@ -8,7 +8,6 @@
 
 #include "proto/vocabulary/text.hpp"
 #include "rest/handlers/conventions/error_response.hpp"
-#include "rest/http/syntax.hpp"
 #include "rest/public/page_documents.hpp"
 #include "rest/public/page_rendering.hpp"
 
@@ -144,22 +143,6 @@ handler following(const page_gateways& with) {
                         to.follow(std::move(head), std::move(stream->texts));
                       });
   };
-}
-
-/// The field of a form as browsers send it (WHATWG URL, 5.1).
-std::optional<std::string> form_field(std::string_view body, std::string_view wanted) {
-  std::string name;
-  std::string value;
-  while (!body.empty()) {
-    const auto pair = body.substr(0, body.find('&'));
-    body.remove_prefix(std::min(pair.size() + 1, body.size()));
-    const auto equals = std::min(pair.find('='), pair.size());
-    const auto given = pair.substr(std::min(equals + 1, pair.size()));
-    if (!http::percent_decode(pair.substr(0, equals), http::plus_sign::space, name)) continue;
-    if (name != wanted) continue;
-    if (http::percent_decode(given, http::plus_sign::space, value)) return value;
-  }
-  return {};
 }
 
 /// Leads back to the page from below it; the cookie opens it.

@@ -54,6 +54,7 @@ constexpr auto codes = std::to_array<error_code>({
 
     {"backup_running", 409, "Another backup of the answering node is being made."},
     {"change_under_way", 409, "The cluster's voters or its leader are being changed right now."},
+    {"channel_in_use", 409, "A rule names the channel."},
     {"domain_taken", 409, "Another status page has the domain."},
     {"email_taken", 409, "Another user has the e-mail address."},
     {"feature_level_too_low", 409,
@@ -70,6 +71,8 @@ constexpr auto codes = std::to_array<error_code>({
     {"no_cluster_address", 409, "No node of the cluster listens for others, so none can join."},
     {"not_a_voter", 409, "The node has no vote, so it cannot lead."},
     {"not_in_sync", 409, "The node does not have every heartbeat of the shard."},
+    {"notification_outdated", 409,
+     "What the notification tells is no longer so, or its channel is gone."},
     {"quorum_at_risk", 409,
      "Too few of the nodes with a vote would be up afterwards for any change."},
     {"shard_changed", 409, "The shard got other nodes meanwhile; look at it again."},
@@ -88,6 +91,7 @@ constexpr auto codes = std::to_array<error_code>({
     {"too_many_api_keys", 429, "The user has as many API keys as a user may have."},
     {"too_many_attempts", 429,
      "Too many wrong passwords for the e-mail address; `Retry-After` says how long to wait."},
+    {"too_many_channels", 429, "The account has as many channels as it may have."},
     {"too_many_idempotency_keys", 429,
      "The account used as many idempotency keys as are kept at a time."},
     {"too_many_incident_templates", 429,
@@ -96,6 +100,7 @@ constexpr auto codes = std::to_array<error_code>({
     {"too_many_incidents", 429,
      "The account has as many incidents as it may have, and none of them is resolved."},
     {"too_many_join_tokens", 429, "As many join tokens are valid as may be at a time."},
+    {"too_many_notification_rules", 429, "The account has as many rules as it may have."},
     {"too_many_users", 429, "The account has as many users as an account may have."},
 
     {"header_too_large", 431, "The headers are too large, or too many."},
@@ -115,6 +120,7 @@ constexpr auto codes = std::to_array<error_code>({
      "The cluster did not confirm in time; whether the change was made is not known."},
     {"overloaded", 503, "The node has too many large requests at once."},
     {"queue_full", 503, "The node has too much to do at once."},
+    {"sender_stalled", 503, "The part of the node that sends notifications stands still."},
     {"stopping", 503, "The node is stopping; another one of the cluster can answer."},
     {"storage_failed", 503, "The node cannot read or write its storage."},
     {"superseded", 503, "Another change came first and this one was not made; send it again."},
@@ -173,14 +179,15 @@ bool is_any(const std::vector<field>& fields, field_use use) {
                      [use](const field& about) { return about.use == use; });
 }
 
-/// An object in a list is always new, also in a change.
+/// An object in a list is always new, also in a change; of one without fixed members nobody knows.
 bool needs_field(const body_declaration& body) {
   if (body.purpose == body_purpose::creation && is_any(body.fields, field_use::required)) {
     return true;
   }
   return std::any_of(body.fields.begin(), body.fields.end(), [&](const field& about) {
-    return is_settable(about, body.purpose) && about.members != nullptr &&
-           is_any(about.members(), field_use::required);
+    return is_settable(about, body.purpose) &&
+           (about.members != nullptr ? is_any(about.members(), field_use::required)
+                                     : about.type == field_type::object);
   });
 }
 

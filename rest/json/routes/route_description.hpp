@@ -70,6 +70,7 @@ struct route_description {
   /// documents leave it out, no apikey is asked for, and what mailers and social networks add to
   /// the query of a link is ignored.
   bool is_for_visitors = false;
+  bool counts_address = false;  ///< Anybody can make it write: it has the rate of /auth/.
   /// Changes which nodes the cluster has, or what they do: the documents show an example of it that
   /// does nothing.
   bool is_grave = false;

@@ -10,6 +10,7 @@
 #include "storage/store/loose_ends.hpp"
 #include "storage/store/monitors/monitor_rows.hpp"
 #include "storage/store/monitors/monitor_store.hpp"
+#include "storage/store/notifications/channel_store.hpp"
 #include "storage/store/owned/owned_store.hpp"
 #include "storage/store/pages/status_page_store.hpp"
 #include "storage/store/records/idempotency_store.hpp"
@@ -62,6 +63,11 @@ result<uint64_t> erase_pages(const account_id& owner, uint64_t room, sweep_curso
                     [&](const status_page& gone) { return erase_status_page(gone, context); });
 }
 
+result<uint64_t> erase_notifications(const account_id& owner, uint64_t room, sweep_cursor&,
+                                     apply_context& context) {
+  return erase_notifications_of(owner, room, context);
+}
+
 result<uint64_t> erase_monitors(const account_id& owner, uint64_t room, sweep_cursor& reached,
                                 apply_context& context) {
   const auto ids = monitors_from(context.rows, owner, reached.next, swept_resources_max);
@@ -107,8 +113,8 @@ result<uint64_t> erase_idempotency_keys(const account_id& owner, uint64_t room, 
 result<sweep_step> erase_owned(const account_id& owner, const sweep_cursor& from,
                                apply_context& context) {
   sweep_step step{from};
-  for (const auto erase : {erase_pages, erase_monitors, erase_incidents, erase_resources,
-                           erase_loose_ends, erase_idempotency_keys}) {
+  for (const auto erase : {erase_pages, erase_notifications, erase_monitors, erase_incidents,
+                           erase_resources, erase_loose_ends, erase_idempotency_keys}) {
     const auto room = swept_account_rows_max - step.changes;
     const auto erased = erase(owner, room, step.reached, context);
     if (!erased) return erased.failure();

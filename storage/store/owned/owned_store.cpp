@@ -22,10 +22,15 @@ template <owned_spec Spec>
 command_result owned_store<Spec>::recorded(const resource* before, const resource* after,
                                            apply_context& context) {
   const auto& known = after != nullptr ? *after : *before;
-  auto encoded = after != nullptr ? encode(*after) : std::string();
-  context.record({Spec::kind().one, known.id.str(), known.account,
-                  before != nullptr ? encode(*before) : std::string(), encoded});
-  return encoded;
+  const auto audited = [](const resource* state) {
+    if (state == nullptr) return std::string();
+    auto shown = *state;
+    if constexpr (requires { shown.spec.sealed; }) shown.spec.sealed.clear();
+    return encode(shown);
+  };
+  context.record(
+      {Spec::kind().one, known.id.str(), known.account, audited(before), audited(after)});
+  return after != nullptr ? encode(*after) : std::string();
 }
 
 template <owned_spec Spec>
@@ -111,5 +116,17 @@ const table owned_store<incident_template_spec>::rows_ = table::incident_templat
 template <>
 const table owned_store<incident_template_spec>::by_name_ = table::templates_by_name;
 template class owned_store<incident_template_spec>;
+
+template <>
+const table owned_store<channel_spec>::rows_ = table::channels;
+template <>
+const table owned_store<channel_spec>::by_name_ = table::channels_by_name;
+template class owned_store<channel_spec>;
+
+template <>
+const table owned_store<notification_rule_spec>::rows_ = table::rules;
+template <>
+const table owned_store<notification_rule_spec>::by_name_ = table::rules_by_name;
+template class owned_store<notification_rule_spec>;
 
 }  // namespace statushive::storage

@@ -118,6 +118,13 @@ bounded_table::bounds bounds_by_age(uint64_t index, uint64_t added, uint64_t row
   return limits;
 }
 
+result<bool> may_have_expired(const table_reader& reader, meta_row mark, timestamp now) {
+  const auto loaded = load(reader, mark);
+  if (!loaded) return loaded.failure();
+  if (loaded->rows == 0) return false;
+  return bounds_by_expiry(now, 0).may_have_expired(loaded->first);
+}
+
 result<uint64_t> rows_of_bounded_table(const table_reader& reader, meta_row mark) {
   const auto loaded = load(reader, mark);
   if (!loaded) return loaded.failure();
@@ -132,6 +139,8 @@ result<row_counts> bounded_rows(const table_reader& reader) {
       {meta_row::audit_mark, &row_counts::audit_records},
       {meta_row::request_mark, &row_counts::requests},
       {meta_row::idempotency_mark, &row_counts::idempotency_keys},
+      {meta_row::review_mark, &row_counts::reviews},
+      {meta_row::notification_mark, &row_counts::finished_notifications},
   };
   for (const auto& [mark, count] : tables) {
     const auto rows = rows_of_bounded_table(reader, mark);
@@ -149,6 +158,8 @@ const figure_rows<row_counts> row_counts::figures = {
     {&row_counts::events, "statushive_state_rows", "", "table", "events"},
     {&row_counts::audit_records, "statushive_state_rows", "", "table", "audit"},
     {&row_counts::requests, "statushive_state_rows", "", "table", "requests"},
+    {&row_counts::reviews, "statushive_state_rows", "", "table", "reviews"},
+    {&row_counts::finished_notifications, "statushive_state_rows", "", "table", "notifications"},
     {bounds.event_rows_max, "statushive_state_rows_max", "Rows that such a table may have.",
      "table", "events"},
     {bounds.audit_rows_max, "statushive_state_rows_max", "", "table", "audit"},

@@ -60,6 +60,9 @@ class bounded_table {
 [[nodiscard]] bounded_table::bounds bounds_by_age(uint64_t index, uint64_t added,
                                                   uint64_t rows_max);
 
+/// Of a table by expiry: false if none of its rows has.
+[[nodiscard]] result<bool> may_have_expired(const table_reader& reader, meta_row mark,
+                                            timestamp now);
 /// How many rows a bounded table has.
 [[nodiscard]] result<uint64_t> rows_of_bounded_table(const table_reader& reader, meta_row mark);
 
@@ -70,6 +73,8 @@ struct row_counts {
   uint64_t audit_records = 0;
   uint64_t requests = 0;
   uint64_t idempotency_keys = 0;
+  uint64_t reviews = 0;
+  uint64_t finished_notifications = 0;
   static const figure_rows<row_counts> figures;
 };
 [[nodiscard]] result<row_counts> bounded_rows(const table_reader& reader);

@@ -61,10 +61,10 @@ export async function examples(context) {
     run(blocks, context, path.join(output, `examples-${language}`));
     english ??= blocks;
   }
-  const llms = await (await fetch(`${base}/llms.txt`)).text();
+  const llms = await (await fetch(`${base}/llms-full.txt`)).text();
   const same = [...llms.matchAll(/^```sh\n(.*?)\n```$/gms)].map((one) => one[1]);
   if (JSON.stringify(same) !== JSON.stringify(english)) {
-    throw new Error('llms.txt has other examples than the page');
+    throw new Error('llms-full.txt has other examples than the page');
   }
   return `${wanted} in each of 2 languages`;
 }

@@ -156,6 +156,31 @@ async function incidents(api: Api) {
   await done(api.DELETE('/api/incident-templates/{id}', {params: {path: of}}));
 }
 
+async function channels(api: Api) {
+  await done(api.GET('/api/channel-types'));
+  const {channel} = await done(api.POST('/api/channels', {
+    body: {name: 'Ops', type: 'webhook', settings: {url: 'http://localhost:1/'}},
+  }));
+  const path = {id: channel.id};
+  await done(api.GET('/api/channels'));
+  await done(api.GET('/api/channels/{id}', {params: {path}}));
+  await done(api.PUT('/api/channels/{id}', {params: {path}, body: {language: 'fr'}}));
+  const {notification} = await done(api.POST('/api/channels/{id}/test', {params: {path}, body: {}}));
+  expect(/allow_targets/.test(notification.attempts[0].words ?? ''), 'no guard', notification);
+  await done(api.GET('/api/notifications'));
+  await done(api.POST('/api/notifications/{id}/retry', {params: {path: {id: notification.id}}}));
+
+  const {notification_rule: rule} = await done(api.POST('/api/notification-rules', {
+    body: {name: 'All', steps: [{after_seconds: 60, channel_ids: [channel.id]}]},
+  }));
+  const params = {path: {id: rule.id}};
+  await done(api.GET('/api/notification-rules'));
+  await done(api.GET('/api/notification-rules/{id}', {params}));
+  await done(api.PUT('/api/notification-rules/{id}', {params, body: {quiet_hours: '22-7'}}));
+  await done(api.DELETE('/api/notification-rules/{id}', {params}));
+  await done(api.DELETE('/api/channels/{id}', {params: {path}}));
+}
+
 async function statusPages(api: Api) {
   const {monitor} = await done(api.POST('/api/monitors', {
     body: {name: 'Shown', url: 'https://shop.example/', interval_seconds: 3600},
@@ -179,6 +204,10 @@ async function statusPages(api: Api) {
   expect(changed.status_page.theme === 'dark', 'the theme did not change', changed);
   const list = await done(api.GET('/api/status-pages'));
   expect(list.status_pages.some((one) => one.id === page.id), 'it is in no list', list);
+  await done(api.GET('/api/status-pages/{id}/subscribers', {params: {path}}));
+  await done(api.POST('/api/status-pages/{id}/unsubscribe', {
+    params: {path}, body: {email: 'you@example.com'},
+  }));
   await done(api.DELETE('/api/status-pages/{id}', {params: {path}}));
   await done(api.DELETE('/api/monitors/{id}', {params: {path: {id: monitor.id}}}));
 }
@@ -308,7 +337,7 @@ async function documents(api: Api) {
   for (const path of ['/healthz', '/readyz', '/openapi.json'] as const) {
     await done(api.GET(path));
   }
-  for (const path of ['/metrics', '/llms.txt', '/en/docs', '/fr/docs'] as const) {
+  for (const path of ['/metrics', '/llms.txt', '/llms-full.txt', '/en/docs', '/fr/docs'] as const) {
     const text = await done(api.GET(path, {parseAs: 'text'}));
     expect(typeof text === 'string' && text.length > 100, `${path} is nearly empty`);
   }
@@ -322,6 +351,7 @@ export async function round(context: Context) {
   const api = clientOf(context, token);
   await monitors(api);
   await incidents(api);
+  await channels(api);
   await statusPages(api);
   await events(api);
   await users(api);

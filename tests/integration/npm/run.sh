@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the checks from a copy beside their packages: run.sh PACKAGES_FOLDER OUTPUT_FOLDER [no-browser|status-pages|public-page]
+# Runs the checks from a copy beside their packages: run.sh PACKAGES_FOLDER OUTPUT_FOLDER [no-browser|status-pages|public-page|FILE.mjs]
 # status-pages looks at rendered samples (STATUSHIVE_SAMPLE_PAGES is the program that writes them) and needs no node.
 # public-page looks at a page of a node that runs already (STATUSHIVE_PAGE describes it).
 # scripts/install_npm.sh installs the packages; STATUSHIVE_BIN_DIR says where statushived is.
@@ -16,8 +16,9 @@ output=$(cd "$output" && pwd)
 # Beside the packages, because modules are looked for in the folders above a script.
 run=$packages/run-$(basename "$output")
 mkdir -p "$run"
-cp "$here"/*.mjs "$here"/*.ts "$here"/package.json "$run"
+cp -r "$here"/notifications "$here"/*.mjs "$here"/*.ts "$here"/package.json "$run"
 script=run.mjs
 [[ " $* " != *" status-pages "* ]] || script=status_pages.mjs
 [[ " $* " != *" public-page "* ]] || script=public_page.mjs
+[[ "${1:-}" != *.mjs ]] || script=$1
 exec node "$run/$script" "$output" "$@"

@@ -1,4 +1,4 @@
-foreach(folder gateway identity checks)
+foreach(folder gateway identity checks notify)
   add_subdirectory(${folder})
 endforeach()
 statushive_tests(

@@ -270,6 +270,14 @@ BOOST_AUTO_TEST_CASE(every_result_leads_from_pending_to_its_state) {
 
 }  // namespace
 
+BOOST_AUTO_TEST_CASE(an_outage_ends_only_with_as_many_successes_in_a_row_as_are_asked_for) {
+  using enum check_result;
+  transition_tracker tracker({monitor_state::down, 7, start, failure_reason::connect_refused});
+  for (const auto result : {up, down, up, no_data})
+    BOOST_TEST(tracker.decide(beat_of(result), start, {}, 2).token == 0U);
+  BOOST_TEST(tracker.decide(beat_of(up), start, {}, 2).token != 0U);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace statushive::actors

@@ -93,6 +93,8 @@ BOOST_AUTO_TEST_CASE(every_body_has_a_sample_and_a_name_of_its_own) {
   std::set<std::string_view> names;
   for (const auto& one : sample_commands())
     names.insert(name_of(one.body));
+  for (const auto& one : sample_commands_of_notifications())
+    names.insert(name_of(one.body));
   BOOST_TEST(names.size() == command_body::alternatives().size());
   BOOST_TEST(names.count("create_monitor") == 1u);
   names.clear();
@@ -257,6 +259,8 @@ BOOST_AUTO_TEST_CASE(a_command_says_which_builds_can_read_it) {
   }
   for (const auto& one : sample_commands_of_several_nodes())
     BOOST_TEST(level_of(one) == 2u, name_of(one.body));
+  for (const auto& one : sample_commands_of_notifications())
+    BOOST_TEST(level_of(one) == 5u, name_of(one.body));
 }
 
 BOOST_AUTO_TEST_CASE(roles_and_assignments_that_cannot_be_are_refused) {

@@ -5,6 +5,7 @@
 #include "command.pb.h"
 #include "event.pb.h"
 #include "proto/model/event.hpp"
+#include "proto/model/notifications/alert.hpp"
 #include "proto/model/transition.hpp"
 #include "transition.pb.h"
 
@@ -100,6 +101,13 @@ BOOST_AUTO_TEST_CASE(rows_and_messages_say_the_same) {
   with.expect(transition_record::rows(), *pb::TransitionRecord::descriptor());
   with.expect(idempotency_record::rows(), *pb::IdempotencyRecord::descriptor());
   with.expect(incident_report::rows(), *pb::IncidentReport::descriptor());
+  with.expect(channel::rows(), *pb::Channel::descriptor());
+  with.expect(notification_rule::rows(), *pb::NotificationRule::descriptor());
+  with.expect(notification::rows(), *pb::Notification::descriptor());
+  with.expect(alert::rows(), *pb::Alert::descriptor());
+  with.expect(channel_state::rows(), *pb::ChannelState::descriptor());
+  with.expect(outbox_entry::rows(), *pb::OutboxEntry::descriptor());
+  with.expect(subscriber::rows(), *pb::Subscriber::descriptor());
   const auto& command = *pb::Command::descriptor();
   for (const auto& body : command_body::alternatives()) {
     const auto* field = command.FindFieldByNumber(static_cast<int>(body.number));

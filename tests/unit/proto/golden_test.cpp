@@ -119,4 +119,11 @@ BOOST_AUTO_TEST_CASE(what_came_with_several_nodes_has_the_bytes_that_are_on_disk
     expect_golden("v2/command_" + std::string(name_of(one.body)), one, decode_command);
   }
 }
+BOOST_AUTO_TEST_CASE(notifications_have_the_bytes_that_are_on_disks) {
+  expect_golden("notifications/notification", sample_notification(), decode<notification>);
+  expect_golden("notifications/alert", sample_alert(), decode<alert>);
+  for (const auto& one : sample_commands_of_notifications())
+    expect_golden("notifications/" + std::string(name_of(one.body)), one, decode_command);
+}
+
 BOOST_AUTO_TEST_SUITE_END()

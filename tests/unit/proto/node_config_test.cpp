@@ -90,7 +90,7 @@ BOOST_AUTO_TEST_CASE(every_option_takes_its_own_example_and_shows_it_again) {
       node_config config;
       const std::vector<std::string> example{std::string(option.example)};
       BOOST_TEST(option.assign(config, example).has_value());
-      const bool is_secret = option.name == "join-token";
+      const bool is_secret = option.name == "join-token" || option.name == "watchdog-url";
       BOOST_TEST((is_secret ? !option.values(config) : option.values(config) == example));
       BOOST_TEST(!option.meaning.empty());
       BOOST_TEST(!option.value_name.empty());

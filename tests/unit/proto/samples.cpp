@@ -379,6 +379,93 @@ std::vector<command> sample_commands() {
   return commands_of(bodies);
 }
 
+notification sample_notification() {
+  const auto id = sample_id<notification_id>(0xd0);
+  const alert_facts facts{sample_id<subject_id>(0xd1),
+                          alert_topic::monitor,
+                          "Shop",
+                          "https://example.com/",
+                          incident_severity::critical,
+                          failure_reason::http_status,
+                          "HTTP 503",
+                          moment(1),
+                          moment(2),
+                          3,
+                          incident_status::identified,
+                          "Ana"};
+  const channel_spec to{"Ops",
+                        "ntfy",
+                        {R"({"a":1})"},
+                        {"topic"},
+                        false,
+                        true,
+                        page_language::french,
+                        "Europe/Paris",
+                        sample_id<status_page_id>(0xd2),
+                        "gone",
+                        "\xff",
+                        {3, true, std::chrono::seconds(120), true},
+                        "https://status.example"};
+  return {
+      id,
+      sample_account().id,
+      sample_id<channel_id>(0xd3),
+      id,
+      notification_kind::summary,
+      facts,
+      storm_summary{1, 2, 3, 4, {{notification_kind::up, facts}}},
+      sample_id<subscriber_id>(0xd4),
+      to,
+      moment(3),
+      notification_state::failed,
+      moment(4),
+      moment(5),
+      node_id(9),
+      moment(6),
+      true,
+      true,
+      5,
+      7,
+      {{moment(7), node_id(9), delivery_outcome::gone, 404, "no", std::chrono::milliseconds(12)}},
+      {R"({"ts":1})"}};
+}
+
+alert sample_alert() {
+  const auto one = sample_notification();
+  return {one.account,
+          one.facts,
+          alert_level::wrong,
+          2,
+          {sample_monitor().id},
+          {"shop"},
+          {moment(1)},
+          moment(2),
+          moment(3),
+          {{one.channel, one.thread, one.id, true, true, 2, 3, moment(4), moment(5)}},
+          moment(6)};
+}
+
+std::vector<command> sample_commands_of_notifications() {
+  using std::chrono::seconds;
+  const auto one = sample_notification();
+  const auto id = sample_id<strong_id<notification_rule_spec>>(0xd5);
+  const notification_rule_spec rule{
+      "Night",        {sample_monitor().id}, {"shop"}, {incident_severity::major},    {one.channel},
+      seconds(1),     seconds(60),           0,        {{seconds(2), {one.channel}}}, "22-7",
+      "America/Lima", {{moment(1), -300}}};
+  return commands_of({create_channel{one.channel, one.account, *one.trial},
+                      update_channel{one.channel, changes<channel_spec>::to(*one.trial)},
+                      delete_channel{one.channel}, create_notification_rule{id, one.account, rule},
+                      update_notification_rule{id, changes<notification_rule_spec>::to(rule)},
+                      delete_notification_rule{id}, test_channel{one.channel, *one.trial},
+                      retry_notification{one.id}, claim_notifications{one.channel, {one.id}},
+                      record_deliveries{{{one.id, one.attempts.front(), moment(8), 1, one.kept}}},
+                      review_alerts{}, acknowledge_alert{one.id},
+                      report_trouble{one.account, one.facts, true, 2, rule.monitors},
+                      change_subscription{one.trial->page, one.subscriber, subscription_step::ask,
+                                          "a@example.com"}});
+}
+
 std::vector<command> sample_commands_of_several_nodes() {
   const auto made = sample_confirmed_monitor();
   auto founding = std::get<bootstrap_cluster>(sample_commands().front().body);

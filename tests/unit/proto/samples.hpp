@@ -5,6 +5,7 @@
 #include "proto/model/api_key.hpp"
 #include "proto/model/command.hpp"
 #include "proto/model/event.hpp"
+#include "proto/model/notifications/alert.hpp"
 #include "proto/model/transition.hpp"
 
 namespace statushive::tests {
@@ -57,4 +58,7 @@ template <class Id>
 [[nodiscard]] monitor sample_confirmed_monitor();
 [[nodiscard]] transition_record sample_confirmed_transition();
 [[nodiscard]] std::vector<command> sample_commands_of_several_nodes();
+[[nodiscard]] std::vector<command> sample_commands_of_notifications();
+[[nodiscard]] notification sample_notification();
+[[nodiscard]] alert sample_alert();
 }  // namespace statushive::tests

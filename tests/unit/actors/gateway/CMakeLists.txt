@@ -7,4 +7,4 @@ statushive_tests(
          cluster_picture command_proposer downtime event_gateway gateways heartbeat_cursor heartbeat_export
          history_gateway history_range incident_gateway job_thread monitor_gateway page_content page_figures page_parts
          public_page_gateway session_gateway settings_gateway status_page_gateway user_gateway
-  LINK gateway_fixture actors_page archive_fixture)
+  LINK gateway_fixture actors_notify actors_page actors_zones archive_fixture)

@@ -2,6 +2,7 @@
 
 #include <boost/test/unit_test.hpp>
 
+#include "actors/notify/notifier.hpp"
 #include "gateway_fixture.hpp"
 #include "storage/database/disk_space.hpp"
 #include "storage/store/accounts/account_sweep.hpp"
@@ -68,8 +69,9 @@ struct fixture : tests::gateway_fixture {
   static std::string event_text(const event_position& at, const event& what) {
     return "id: " + at.str() + "\nevent: " + std::string(name_of(what.body)) + "\n\n";
   }
+  std::unique_ptr<notify::notifier> notifier = notify::notifier::make({}, *key, time, random);
   gateways all{{control, database, readers, nullptr, nullptr, nullptr, keeper, pages, space, *key,
-                self.id, "0.1.0", time, random, event_text}};
+                self.id, "0.1.0", time, random, event_text, *notifier}};
 };
 
 }  // namespace
@@ -190,7 +192,7 @@ BOOST_AUTO_TEST_CASE(stop_answers_what_waits_and_what_comes_later_and_may_come_t
 BOOST_AUTO_TEST_CASE(a_node_without_a_cluster_yet_has_gateways_that_know_nobody) {
   tests::memory_control_plane empty;
   gateways early{{empty, database, readers, nullptr, nullptr, nullptr, keeper, pages, space, *key,
-                  self.id, "0.1.0", time, random, event_text}};
+                  self.id, "0.1.0", time, random, event_text, *notifier}};
   BOOST_TEST(early.settings().current() == nullptr);
   BOOST_TEST(!early.sessions().identify("shk_").has_value());
   BOOST_TEST(early.cluster().readiness().failure().reason() == "no_leader");

@@ -2,7 +2,7 @@
 
 #include <boost/test/unit_test.hpp>
 
-#include "actors/gateway/identity/base64url.hpp"
+#include "cluster/identity/base64url.hpp"
 
 BOOST_AUTO_TEST_SUITE(heartbeat_cursor_test)
 

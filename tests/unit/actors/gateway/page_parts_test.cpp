@@ -2,7 +2,7 @@
 
 #include "actors/gateway/pages/page_arrangement.hpp"
 #include "actors/gateway/pages/page_picture.hpp"
-#include "actors/gateway/pages/time_zone.hpp"
+#include "actors/zones/time_zone.hpp"
 
 BOOST_AUTO_TEST_SUITE(page_parts_test)
 

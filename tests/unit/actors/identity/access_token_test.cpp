@@ -3,7 +3,7 @@
 #include <boost/test/unit_test.hpp>
 #include <sodium.h>
 
-#include "actors/gateway/identity/base64url.hpp"
+#include "cluster/identity/base64url.hpp"
 #include "tests/support/seeded_random.hpp"
 
 BOOST_AUTO_TEST_SUITE(access_token_test)

@@ -45,6 +45,7 @@ BOOST_AUTO_TEST_CASE(a_wrong_line_is_a_usage_error_that_says_where) {
   check("",
         "error: statushivectl: nothing is given where one of these is needed: "
         "login, logout, token, cluster, member, shard, monitor, incident, incident-template, "
+        "channel, rule, notification, "
         "status-page, "
         "user, "
         "key, settings, event, audit, storage, compact, backup, doctor, completion\nhint: "
@@ -52,6 +53,7 @@ BOOST_AUTO_TEST_CASE(a_wrong_line_is_a_usage_error_that_says_where) {
   check("node list",
         "error: statushivectl: 'node' is given where one of these is needed: "
         "login, logout, token, cluster, member, shard, monitor, incident, incident-template, "
+        "channel, rule, notification, "
         "status-page, "
         "user, "
         "key, settings, event, audit, storage, compact, backup, doctor, completion\nhint: "
@@ -212,6 +214,7 @@ BOOST_AUTO_TEST_CASE(a_monitor_is_shown_with_its_statistics) {
              "type              http\n"
              "url               https://example.com/\n"
              "method            GET\n"
+             "recover after     -\n"
              "interval          4m10s\n"
              "timeout           2s500ms\n"
              "expected status   200-299\n"

@@ -69,6 +69,7 @@ BOOST_AUTO_TEST_CASE(nouns_and_verbs_are_completed) {
   expect({""}, {"login",       "logout",    "token",
                 "cluster",     "member",    "shard",
                 "monitor",     "incident",  "incident-template",
+                "channel",     "rule",      "notification",
                 "status-page", "user",      "key",
                 "settings",    "event",     "audit",
                 "storage",     "compact",   "backup",

@@ -101,7 +101,7 @@ rest::api_gateways api_fixture::gateways() {
           settings,     audit,
           cluster,      storage,
           backups,      public_pages,
-          events};
+          events,       notifications};
 }
 
 http::response api_fixture::call(http::method method, const std::string& target,

@@ -8,6 +8,7 @@
 #include "rest/handlers/api.hpp"
 #include "tests/support/gateways/fake_gateways.hpp"
 #include "tests/support/gateways/fake_incident_gateways.hpp"
+#include "tests/support/gateways/fake_notification_gateway.hpp"
 #include "tests/support/gateways/fake_owned_gateway.hpp"
 #include "tests/support/gateways/fake_status_page_gateway.hpp"
 #include "tests/support/virtual_clock.hpp"
@@ -44,6 +45,7 @@ class api_fixture {
   fake_backup_gateway backups;
   fake_public_page_gateway public_pages;
   fake_event_gateway events;
+  fake_notification_gateway notifications;
   virtual_clock time;
   rest::request_limits limits{time};
   /// Of what goes wrong, and of errors that the route does not declare.

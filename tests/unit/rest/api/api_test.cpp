@@ -27,6 +27,7 @@ const std::vector<expected_route> expected_routes = {
     {get, "/metrics", access::open},
     {get, "/openapi.json", access::open},
     {get, "/llms.txt", access::open},
+    {get, "/llms-full.txt", access::open},
     {get, "/docs", access::open},
     {get, "/en/docs", access::open},
     {get, "/fr/docs", access::open},
@@ -56,6 +57,30 @@ const std::vector<expected_route> expected_routes = {
     {get, "/api/incident-templates/:id", access::read},
     {put, "/api/incident-templates/:id", access::write},
     {del, "/api/incident-templates/:id", access::write},
+    {get, "/api/channels", access::read},
+    {post, "/api/channels", access::write},
+    {get, "/api/channels/:id", access::read},
+    {put, "/api/channels/:id", access::write},
+    {del, "/api/channels/:id", access::write},
+    {get, "/api/notification-rules", access::read},
+    {post, "/api/notification-rules", access::write},
+    {get, "/api/notification-rules/:id", access::read},
+    {put, "/api/notification-rules/:id", access::write},
+    {del, "/api/notification-rules/:id", access::write},
+    {get, "/api/channel-types", access::read},
+    {post, "/api/channels/:id/test", access::write},
+    {get, "/api/notifications", access::read},
+    {post, "/api/notifications/:id/retry", access::write},
+    {get, "/api/status-pages/:id/subscribers", access::read},
+    {post, "/api/status-pages/:id/unsubscribe", access::write},
+    {get, "/alert/:token", access::open},
+    {post, "/alert/:token", access::open},
+    {get, "/status/:slug/subscribe", access::open},
+    {post, "/status/:slug/subscribe", access::open},
+    {get, "/confirm/:token", access::open},
+    {post, "/confirm/:token", access::open},
+    {get, "/unsubscribe/:token", access::open},
+    {post, "/unsubscribe/:token", access::open},
     {get, "/api/status-pages", access::read},
     {post, "/api/status-pages", access::write},
     {get, "/api/status-pages/:id", access::read},
@@ -311,6 +336,12 @@ BOOST_AUTO_TEST_CASE(a_defect_goes_to_the_log_and_not_to_the_client) {
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace
+
+BOOST_FIXTURE_TEST_CASE(a_node_whose_sender_stands_still_is_not_ready, tests::api_fixture) {
+  cluster.readiness_answer = {};
+  notifications.readiness_answer = error(errc::unavailable, "sender_stalled", "it does not move");
+  BOOST_TEST(get_from("/readyz").body.find("sender_stalled") != std::string::npos);
+}
 
 BOOST_AUTO_TEST_SUITE_END()
 

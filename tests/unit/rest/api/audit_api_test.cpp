@@ -1,4 +1,5 @@
 #include <map>
+#include <set>
 
 #include <boost/test/unit_test.hpp>
 
@@ -149,11 +150,14 @@ BOOST_AUTO_TEST_CASE(records_are_listed_in_pages_and_by_what_they_are_about) {
 
 BOOST_AUTO_TEST_CASE(every_command_that_leaves_a_record_can_be_asked_for) {
   audit.list_answer = audit_list();
+  // These leave a transition, a notification or a subscriber.
+  const std::set<std::string> unrecorded = {
+      "record_transition", "test_channel",  "retry_notification", "claim_notifications",
+      "record_deliveries", "review_alerts", "report_trouble",     "change_subscription"};
   for (const auto& command : command_body::alternatives()) {
     const auto name = std::string(command.name);
     const auto answer = as_admin(get, std::string(all) + "?action=" + name);
-    // A transition leaves a transition.
-    BOOST_TEST((answer.status == 200) == (name != "record_transition"), name);
+    BOOST_TEST((answer.status == 200) == !unrecorded.contains(name), name);
   }
 }
 

@@ -243,7 +243,7 @@ BOOST_AUTO_TEST_SUITE(examples)
 
 BOOST_AUTO_TEST_CASE(every_variable_is_set_before_it_is_used) {
   std::set<std::string> known;
-  for (const auto& script : matches(sample_documents().llms_txt, "```sh\n([^`]*)\n```")) {
+  for (const auto& script : matches(sample_documents().llms_full_txt, "```sh\n([^`]*)\n```")) {
     for (const auto& line : matches(script + '\n', "([^\n]*)\n")) {
       for (const auto& name : matches(line, "\\$([A-Z_]+)"))
         BOOST_TEST(known.contains(name), name << " is used first in: " << script);
@@ -257,7 +257,7 @@ BOOST_AUTO_TEST_CASE(every_variable_is_set_before_it_is_used) {
 }
 
 BOOST_AUTO_TEST_CASE(creations_come_first_and_deletions_last) {
-  const auto& text = sample_documents().llms_txt;
+  const auto& text = sample_documents().llms_full_txt;
   const auto place = [&](const char* heading) { return text.find(heading); };
   BOOST_TEST(place("**POST /api/monitors**") < place("**GET /api/monitors**"));
   BOOST_TEST(place("**PUT /api/monitors/:id**") < place("**DELETE /api/monitors/:id**"));
@@ -274,7 +274,7 @@ BOOST_AUTO_TEST_CASE(what_an_example_sends_passes_the_route_that_takes_it) {
 }
 
 BOOST_AUTO_TEST_CASE(a_quote_in_a_body_does_not_end_the_word_of_the_shell) {
-  BOOST_TEST(sample_documents().llms_txt.find(R"(-d '{"name": "It'\''s mine"}')") !=
+  BOOST_TEST(sample_documents().llms_full_txt.find(R"(-d '{"name": "It'\''s mine"}')") !=
              std::string::npos);
 }
 
@@ -316,7 +316,7 @@ BOOST_AUTO_TEST_CASE(its_sections_are_lists_of_links) {
   BOOST_TEST((sections == std::vector<std::string>{"## Documents"}));
   const auto list = text.substr(text.find("\n## Documents\n") + 14);
   const auto links = matches(list, "\n(- \\[[^\\]]+\\]\\([^)]+\\)(?:: [^\n]+)?)(?=\n)");
-  BOOST_TEST(links.size() == 2u);
+  BOOST_TEST(links.size() == 3u);
   BOOST_TEST(links.size() == static_cast<size_t>(std::ranges::count(list, '\n')) - 1);
 }
 
@@ -361,7 +361,7 @@ BOOST_AUTO_TEST_CASE(a_page_names_its_language_and_escapes_texts) {
 
 BOOST_AUTO_TEST_CASE(the_address_of_the_server_is_left_open_where_it_belongs) {
   for (const auto& text :
-       {sample_documents().docs_en, sample_documents().docs_fr, sample_documents().llms_txt}) {
+       {sample_documents().docs_en, sample_documents().docs_fr, sample_documents().llms_full_txt}) {
     BOOST_TEST(text.find(origin_mark) != std::string::npos);
   }
   BOOST_TEST(sample_documents().openapi_json.find(origin_mark) != std::string::npos);

@@ -1,4 +1,4 @@
-#include "actors/gateway/pages/time_zone.hpp"
+#include "actors/zones/time_zone.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,4 +1,4 @@
-#include "actors/gateway/identity/secret_comparison.hpp"
+#include "cluster/identity/secret_comparison.hpp"
 
 #include <sodium.h>
 

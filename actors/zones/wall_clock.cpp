@@ -1,10 +1,10 @@
-#include "rest/public/page_zone.hpp"
+#include "actors/zones/wall_clock.hpp"
 
 #include <exception>
 
 #include <date/tz.h>
 
-namespace statushive::rest {
+namespace statushive {
 namespace {
 
 /// Null where there is none. The library throws for unknown names, and at a zone's first use for
@@ -28,9 +28,9 @@ std::string shown_name(const std::string& abbreviation) {
 
 }  // namespace
 
-page_zone::page_zone(const std::string& iana_name) : zone_(find_zone(iana_name)) {}
+wall_clock::wall_clock(const std::string& iana_name) : zone_(find_zone(iana_name)) {}
 
-wall_time page_zone::at(timestamp moment) const {
+wall_time wall_clock::at(timestamp moment) const {
   using namespace std::chrono;
   seconds offset{0};
   std::string name = "UTC";
@@ -44,4 +44,16 @@ wall_time page_zone::at(timestamp moment) const {
   return {day, floor<minutes>(local - day), std::move(name)};
 }
 
-}  // namespace statushive::rest
+std::vector<zone_offset> wall_clock::offsets(timestamp moment) const {
+  using namespace std::chrono;
+  std::vector<zone_offset> all;
+  const sys_seconds first = sys_days(year_month_day(floor<days>(moment)).year() / January / 1);
+  for (auto from = first; zone_ != nullptr && from < first + years(10);) {
+    const auto found = zone_->get_info(from);
+    all.push_back({from, floor<minutes>(found.offset).count()});
+    from = found.end;
+  }
+  return all;
+}
+
+}  // namespace statushive

@@ -1,21 +1,19 @@
-#include "actors/gateway/identity/base64url.hpp"
+#include "cluster/identity/base64url.hpp"
 
 #include <algorithm>
 
 #include <sodium.h>
 
 namespace statushive {
+namespace {
 
-std::string to_base64url(std::string_view bytes) {
-  constexpr int variant = sodium_base64_VARIANT_URLSAFE_NO_PADDING;
+std::string encoded(std::string_view bytes, int variant) {
   std::string text(sodium_base64_encoded_len(bytes.size(), variant), '\0');
   sodium_bin2base64(text.data(), text.size(), reinterpret_cast<const unsigned char*>(bytes.data()),
                     bytes.size(), variant);
   text.pop_back();  // The encoder ends it with a zero byte of its own.
   return text;
 }
-
-namespace {
 
 std::optional<std::string> decoded(std::string_view text, int variant) {
   // The decoder takes bytes beyond ASCII for some of the alphabet (libsodium 1.0.18).
@@ -34,6 +32,14 @@ std::optional<std::string> decoded(std::string_view text, int variant) {
 }
 
 }  // namespace
+
+std::string to_base64url(std::string_view bytes) {
+  return encoded(bytes, sodium_base64_VARIANT_URLSAFE_NO_PADDING);
+}
+
+std::string to_base64(std::string_view bytes) {
+  return encoded(bytes, sodium_base64_VARIANT_ORIGINAL);
+}
 
 std::optional<std::string> from_base64url(std::string_view text) {
   return decoded(text, sodium_base64_VARIANT_URLSAFE_NO_PADDING);

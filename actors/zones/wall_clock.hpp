@@ -3,13 +3,14 @@
 #include <chrono>
 #include <string>
 
+#include "proto/model/notifications/notification_rule.hpp"
 #include "proto/vocabulary/time.hpp"
 
 namespace date {
 class time_zone;
 }
 
-namespace statushive::rest {
+namespace statushive {
 
 /// A moment as clocks on a wall show it.
 struct wall_time {
@@ -19,15 +20,17 @@ struct wall_time {
 };
 
 /// A time zone of the system's database (the package tzdata). Immutable; costs a pointer.
-class page_zone {
+class wall_clock {
  public:
   /// A zone that the database does not have is UTC.
-  explicit page_zone(const std::string& iana_name);
+  explicit wall_clock(const std::string& iana_name);
 
   [[nodiscard]] wall_time at(timestamp moment) const;
+  /// From the beginning of the moment's year, for ten years.
+  [[nodiscard]] std::vector<zone_offset> offsets(timestamp moment) const;
 
  private:
   const date::time_zone* zone_;  ///< Lives as long as the process; null: UTC.
 };
 
-}  // namespace statushive::rest
+}  // namespace statushive

@@ -1,0 +1,35 @@
+#pragma once
+
+#include "actors/channels/channel_type.hpp"
+#include "cluster/identity/cluster_key.hpp"
+#include "proto/vocabulary/network.hpp"
+
+namespace statushive::channels {
+
+inline constexpr size_t recipients_max = 20;
+
+/// A channel's settings after a change: what is given as people meant it, null removed, defaults
+/// filled in. A secret does not follow a channel to another server unless it is given again, for
+/// whoever may edit could read it there. Errors: invalid_argument at `settings.NAME`, with an
+/// example and without a secret's value.
+[[nodiscard]] result<json::object> changed_settings(const channel_type& type,
+                                                    const json::object& before,
+                                                    const json::object& given,
+                                                    const address_policy& policy);
+
+/// Makes the keys that the type generates and the settings lack. Answers these.
+[[nodiscard]] json::object generate_keys(const channel_type& type, json::object& settings,
+                                         random_source& random);
+
+/// Writes `settings`, `secrets` and `sealed`.
+void seal_settings(const channel_type& type, const json::object& settings, channel_spec& into,
+                   const cluster::cluster_key& key, random_source& random);
+/// All of them. Errors: corruption.
+[[nodiscard]] result<json::object> open_settings(const channel_spec& of,
+                                                 const cluster::cluster_key& key);
+
+/// The text with `***` for each secret in it: providers repeat what they were sent.
+[[nodiscard]] std::string without_secrets(std::string text, const channel_type& type,
+                                          const json::object& settings);
+
+}  // namespace statushive::channels

@@ -1,0 +1,33 @@
+#pragma once
+
+#include <string>
+
+#include "actors/channels/channel_type.hpp"
+#include "cluster/identity/cluster_key.hpp"
+#include "proto/model/notifications/notification.hpp"
+#include "proto/vocabulary/network.hpp"
+#include "storage/store/tables.hpp"
+
+namespace statushive::notify {
+
+/// All that one attempt needs of the state.
+struct envelope {
+  notification message;
+  channel_spec to;
+  json_text kept;         ///< Of the thread's first message.
+  std::string recipient;  ///< A subscriber's address; empty: the channel's own.
+  address_policy policy;
+};
+
+/// Nothing unless the message waits, claimed by the node, and has somebody to go to.
+[[nodiscard]] result<std::optional<envelope>> envelope_of(const storage::table_reader& state,
+                                                          const notification_id& id,
+                                                          const channel_spec& to, node_id self);
+
+/// What fills the holes of a channel type. Links begin with `server`; without one there are none.
+[[nodiscard]] boost::json::object values_of(const envelope& what, const std::string& server,
+                                            const cluster::cluster_key& key);
+/// Leaves of them what no provider has a reason to refuse.
+void make_plain(boost::json::object& values);
+
+}  // namespace statushive::notify

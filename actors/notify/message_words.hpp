@@ -1,0 +1,29 @@
+#pragma once
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "proto/model/notifications/notification.hpp"
+
+namespace statushive::notify {
+
+/// A notification for people: plain text, which nobody has escaped yet.
+struct message_words {
+  std::string title;
+  std::string text;
+  std::string subject;  ///< Of a mail: only the word in brackets changes within a thread.
+  std::vector<std::pair<std::string, std::string>> facts;  ///< Which `text` has as lines.
+};
+
+/// The same whenever it is asked: times are told as of the notification's making.
+[[nodiscard]] message_words words_of(const notification& message, page_language language,
+                                     const std::string& time_zone);
+
+/// For programs: `monitor.down`, `incident.resolved`.
+[[nodiscard]] std::string type_of(const notification& message);
+
+/// Whether its link may acknowledge an alert.
+[[nodiscard]] bool asks_for_somebody(const notification& message);
+
+}  // namespace statushive::notify

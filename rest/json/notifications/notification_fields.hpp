@@ -1,0 +1,12 @@
+#pragma once
+
+#include "actors/gateway/notification_gateway.hpp"
+#include "proto/fields/resource.hpp"
+
+namespace statushive::rest {
+
+[[nodiscard]] const resource<shown_notification>& one_notification_resource();
+[[nodiscard]] const resource<notification_list>& notification_list_resource();
+[[nodiscard]] const resource<nothing, notification_query>& notification_query_resource();
+
+}  // namespace statushive::rest
