@@ -13,6 +13,7 @@ option(STATUSHIVE_WERROR "Warnings are errors" OFF)
 option(STATUSHIVE_TEST_CLOCK "Tests can set the wall clock of a process" OFF)
 option(STATUSHIVE_UNITY "Compile many sources at a time" ON)
 option(STATUSHIVE_TESTS "Build the tests" ON)
+option(STATUSHIVE_DASHBOARD "Build the dashboard into the node, which needs Node.js" ON)
 
 include(cmake/toolchain.cmake)
 include(cmake/dependencies.cmake)

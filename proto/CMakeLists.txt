@@ -25,13 +25,13 @@ statushive_library(
 statushive_library(
   proto/model
   HEADERS
-    checks/accepted_statuses.hpp checks/check_types.hpp checks/server_certificate.hpp
+    checks/accepted_statuses.hpp checks/check_choices.hpp checks/check_details.hpp checks/check_types.hpp checks/push.hpp checks/reasons.hpp checks/server_certificate.hpp
     notifications/alert.hpp notifications/channel.hpp notifications/notification.hpp notifications/notification_command.hpp notifications/notification_rule.hpp
     account.hpp api_key.hpp automatic_incident.hpp cluster_command.hpp command.hpp event.hpp heartbeat.hpp
     incident.hpp incident_severity.hpp incident_template.hpp member.hpp monitor.hpp node_config.hpp owned_resource.hpp owned_specs.hpp plan.hpp
     settings.hpp shard.hpp status_page.hpp transition.hpp user.hpp
   SOURCES
-    checks/accepted_statuses.cpp checks/check_types.cpp
+    checks/accepted_statuses.cpp checks/check_details.cpp checks/check_types.cpp checks/push.cpp checks/reasons.cpp
     notifications/alert.cpp notifications/channel.cpp notifications/notification.cpp notifications/notification_command.cpp notifications/notification_rule.cpp
     account.cpp api_key.cpp automatic_incident.cpp cluster_command.cpp command.cpp command_codec.cpp event.cpp
     heartbeat.cpp incident.cpp incident_template.cpp member.cpp monitor.cpp node_config.cpp plan.cpp settings.cpp

@@ -4,7 +4,8 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 scripts/install_packages.sh build backport test bench
-command -v node >/dev/null || scripts/install_packages.sh npm
+scripts/install_npm.sh
+scripts/unpack_servers.sh
 cmake --preset bench >/dev/null
 cmake --build --preset bench
 echo "== $(date -u +%Y-%m-%d), $(nproc) cores, $(sed -n 's/^model name[^:]*: //p' /proc/cpuinfo | head -n 1), load $(cut -d' ' -f1 /proc/loadavg)"
@@ -19,5 +20,9 @@ echo "== one_node_bench"
 build/release/bin/one_node_bench "$@"
 echo "== notification_bench"
 node tests/bench/notification_bench.mjs
+for name in dashboard_bench engine_bench fleet_bench; do
+  echo "== $name"
+  tests/integration/npm/run.sh build/npm build/release/$name ../../bench/$name.mjs
+done
 echo "== cluster_bench"
 build/release/bin/cluster_bench

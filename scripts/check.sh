@@ -55,6 +55,7 @@ while read -r path; do
       tests+=("$folder/$(basename "$path" _test.cpp)")
       targets+=("${folder}_test")
       [ "$folder" = sim ] || targets+=(statushived statushivectl) ;;
+    rest/dashboard*) tests+=("integration/dashboard/(pure|types|screens-en)"); targets+=(statushived) ;;
     tests/integration*|tests/sim*|tests/bench*) ;;
     *)
       while read -r folder; do
@@ -62,10 +63,12 @@ while read -r path; do
         targets+=("${folder//\//_}_test")
       done < <(tests_of "$path") ;;
   esac
-done < <(printf '%s\n' "${changed[@]}" | grep -E '\.(cpp|hpp|proto)$|^[^.]*$' | sort -u)
+done < <(printf '%s\n' "${changed[@]}" | grep -E '\.(cpp|hpp|proto|tsx?|css)$|^[^.]*$' | sort -u)
 [ ${#tests[@]} -gt 0 ] || { echo "check: nothing changed that has tests of its own"; exit 0; }
 mapfile -t targets < <(printf '%s\n' "${targets[@]}" | sort -u)
 echo "== building ${targets[*]}"
+scripts/install_npm.sh >/dev/null
+scripts/unpack_servers.sh
 cmake --preset work >/dev/null
 cmake --build --preset work --target "${targets[@]}"
 ctest --preset work -j "$(nproc)" -R "^($(printf '%s\n' "${tests[@]}" | sort -u | paste -sd'|'))\$"

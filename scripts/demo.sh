@@ -71,6 +71,7 @@ fi
 cat <<TEXT
 
 Three nodes, one cluster: http://$(http_of 0) http://$(http_of 1) http://$(http_of 2)
+The dashboard: http://$(http_of 2)/
 The status page: http://$(http_of 2)/status/demo
 data, logs and the administrator's password are in $dir
 

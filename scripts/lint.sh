@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# clang-format and clang-tidy on the C++ files, and ESLint on the scripts,
+# clang-format and clang-tidy on the C++ files, ESLint and Prettier on the scripts,
 # that commit 54485a9 did not have; what was only moved since is not new.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -22,13 +22,14 @@ echo "lint: ${#files[@]} new files"
 code=0
 clang-format --dry-run -Werror "${files[@]}" || code=1
 cp tests/integration/npm/eslint.config.mjs build/npm
-git diff --name-only --diff-filter=A "$since" -- '*.mjs' |
+git diff --name-only --diff-filter=A "$since" -- '*.mjs' '*.ts' '*.tsx' |
   xargs -r build/npm/node_modules/.bin/eslint --config build/npm/eslint.config.mjs || code=1
+build/npm/node_modules/.bin/prettier --log-level warn --check 'rest/dashboard/**/*.{ts,tsx,css,mjs}' || code=1
 
 # clang-tidy reads no precompiled header: a build folder of its own, in which only generated headers are made.
 build=build/lint
 cmake --preset work -B "$build" -DSTATUSHIVE_UNITY=ON -DSTATUSHIVE_BENCH=ON -DSTATUSHIVE_WERROR=OFF -DCCACHE_PROGRAM= \
-  -DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON >/dev/null
+  -DSTATUSHIVE_DASHBOARD=OFF -DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON >/dev/null
 ninja -C "$build" -t targets all | sed -nE 's/^(proto\/[^:]*\.pb\.h):.*/\1/p' | xargs ninja -C "$build" >/dev/null
 new="/($(printf '%s\n' "${files[@]}" | paste -sd'|'))"
 # Nearly all of its time goes into the libraries' headers, so new sources that are compiled together are read together.

@@ -32,6 +32,7 @@ cd "$here"
 
 say "1/3 packages"
 scripts/install_packages.sh build backport
+scripts/install_npm.sh dashboard >/dev/null
 
 say "2/3 build (release)"
 log=build/quickstart.log
@@ -98,7 +99,7 @@ else
   login+="   # with the password that STATUSHIVE_ADMIN_PASSWORD gave at the first start"
 fi
 cat <<TEXT
-It is operated with commands, not with a browser. In another terminal:
+Open it in a browser; after the first start, by the link above. Or, in another terminal:
   export PATH=$here/build/release/bin:\$PATH STATUSHIVE_SERVER=http://$address
   $login
   statushivectl monitor create Shop https://example.com/

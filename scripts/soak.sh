@@ -5,7 +5,7 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 scripts/install_packages.sh build backport test bench
-command -v node >/dev/null || scripts/install_packages.sh npm
+scripts/install_npm.sh
 cmake --preset bench >/dev/null
 cmake --build --preset bench --target sim_test integration_test statushived statushivectl
 STATUSHIVE_SEEDS=${1:-200} build/release/tests/sim_test --log_level=message

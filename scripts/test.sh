@@ -17,8 +17,7 @@ part() {
 }
 
 install() {
-  scripts/install_packages.sh build backport test && { command -v npm >/dev/null || scripts/install_packages.sh npm; } &&
-    scripts/install_npm.sh
+  scripts/install_packages.sh build backport test && scripts/install_npm.sh dashboard tests && scripts/unpack_servers.sh
 }
 part "packages" install
 part "configuring" cmake --preset dev

@@ -57,7 +57,7 @@ struct checker_state {
   void look_while_blind();
 
  private:
-  [[nodiscard]] bool submit(asker by);
+  [[nodiscard]] bool submit(asker&& by);
   [[nodiscard]] look_state& look_of(sense with) { return looks.at(static_cast<size_t>(with)); }
   void judge(const checks::check_request& request, checks::check_outcome& found);
   void run_look(sense with, std::vector<checks::check_request> landmarks);
@@ -65,7 +65,7 @@ struct checker_state {
   void answer(const look_around& asked, sense with);
 };
 
-bool checker_state::submit(asker by) {
+bool checker_state::submit(asker&& by) {
   auto request = by.request;
   request.ticket = ++last_ticket;
   if (in_flight.size() >= in_flight_max || !runner->submit(std::move(request))) return false;
@@ -168,12 +168,14 @@ void checker_state::look_while_blind() {
 
 checker_impl::behavior_type checker(checker_impl::stateful_pointer<checker_state> self,
                                     check_runner* runner, node_counters* counters,
-                                    size_t in_flight_max) {
+                                    size_t in_flight_max,
+                                    const std::vector<std::string>& reference_targets) {
   fail_fast(self);
   self->state.self = self;
   self->state.runner = runner;
   self->state.counters = counters;
   self->state.in_flight_max = in_flight_max;
+  self->state.eyes.refer_to(reference_targets);
   return {
       [self](start_check& order) { self->state.start(order); },
       [self](look_around& wanted) { self->state.look(wanted); },
@@ -188,8 +190,9 @@ checker_impl::behavior_type checker(checker_impl::stateful_pointer<checker_state
 }  // namespace
 
 checker_actor spawn_checker(caf::actor_system& system, check_runner& runner,
-                            node_counters& counters, size_t in_flight_max) {
-  return system.spawn(checker, &runner, &counters, in_flight_max);
+                            node_counters& counters, size_t in_flight_max,
+                            const std::vector<std::string>& reference_targets) {
+  return system.spawn(checker, &runner, &counters, in_flight_max, reference_targets);
 }
 
 }  // namespace statushive::actors

@@ -21,6 +21,7 @@ namespace statushive::checks {
 struct check_request : monitor_spec {
   uint64_t ticket = 0;         ///< Comes back with the outcome.
   bool looks_up_anew = false;  ///< What is still known of the host's name does not count.
+  monitor_id monitor = {};     ///< Whose pushes are judged.
 };
 
 struct check_outcome {
@@ -37,9 +38,10 @@ struct check_outcome {
   std::optional<ip_address> address;
   bool is_looked_up = false;  ///< A DNS server knew the name, now or lately.
   std::optional<server_certificate> certificate = {};  ///< Of all hops, the one that ends first.
+  std::optional<check_timings> timings = {};
 };
 
-/// Runs checks in event-loop threads of its own: libcurl's multi_socket interface over epoll, names
+/// Runs checks in event-loop threads of its own: own connections and libcurl's over epoll, names
 /// through c-ares, every address through one guard before a connection, redirects followed here so
 /// that each hop is guarded too. Each check is a new connection. A check always ends by its
 /// time-out, and says why it failed. Thread-safe.
@@ -61,9 +63,7 @@ class check_engine {
     size_t per_host_max = 1'000;
     /// A burst is spread over turns of the loop, so that time-outs stay exact.
     unsigned starts_per_turn = 50;
-    unsigned redirects_max = 10;
-    /// Of the decoded body; with the first byte beyond it, the check ends as if all had been read.
-    size_t body_bytes_max = 1 << 20;
+    bool has_direct_path = true;  ///< Else libcurl makes all HTTP requests, for tests.
     std::string dns_servers;  ///< "IP:PORT,..." instead of the system's, for tests.
     std::string ca_file;      ///< Instead of the system's store, for tests.
     /// A thread of the engine ended by a defect or an empty heap: its checks have no data from now

@@ -44,8 +44,9 @@ check_loop::check_loop(const options& settings, const current_policy& policy, tl
       trust_due_(std::chrono::steady_clock::now() + trust_refresh_interval),
       deliver_(deliver),
       names_(events_, dns_settings(settings), resolver::limits{}),
-      transfers_(events_, trust, settings.body_bytes_max),
-      around_{events_, names_, transfers_, trust, *this, settings_},
+      transfers_(events_, trust),
+      tls_(trust),
+      around_{events_, names_, transfers_, trust, tls_, odd_, *this, settings_},
       queue_(settings.per_host_max) {}
 
 check_loop::~check_loop() {
@@ -139,7 +140,7 @@ void check_loop::run_turns() {
   while (!is_closed())
     turn();
   take_arrived();
-  end_all({failure_reason::cancelled, "The check was cancelled"});
+  end_all(failure_for(failure_reason::cancelled));
   sweep_and_deliver();
 }
 
@@ -206,9 +207,8 @@ void check_loop::end_expired(steady_time now) {
     wake_at(due, due.deadline());
     due.on_time(now);
   }
-  end_unstarted(
-      queue_.take_expired(now),
-      {failure_reason::overloaded, "The check waited in this server's queue until it timed out"});
+  if (auto late = queue_.take_expired(now); !late.empty())
+    end_unstarted(std::move(late), failure_for(failure_reason::overloaded, {}, "queue"));
 }
 
 void check_loop::end_all(const failure& why) {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "actors/checks/running_check.hpp"
+#include "actors/checks/web/odd_urls.hpp"
 
 namespace statushive::checks {
 
@@ -78,6 +79,8 @@ class check_loop final : running_check::owner {
   event_loop events_;
   resolver names_;
   transfer_set transfers_;
+  tls_client tls_;
+  odd_urls odd_;
   const running_check::surroundings around_;
   check_queue queue_;
   std::vector<std::unique_ptr<running_check>> checks_;  ///< By slot; null where free.

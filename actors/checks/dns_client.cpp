@@ -184,7 +184,7 @@ void dns_client::answer(std::unique_ptr<question> asked, int status, const ares_
     add_addresses(found, answer);
     if (answer.addresses.empty()) answer.error = lookup_error::nodata;
   } else {
-    answer.error = error_of(*asked, status);
+    answer.error = asked->group->channels[asked->server]->error_of(status);
     answer.detail = answer.error == lookup_error::failed && status == ARES_ETIMEOUT
                         ? "no DNS server could be contacted"
                         : ares_strerror(status);
@@ -198,31 +198,6 @@ void dns_client::answer(std::unique_ptr<question> asked, int status, const ares_
   --questions_;
   --asked->group->questions;
   asked->done(std::move(answer));
-}
-
-lookup_error dns_client::error_of(const question& asked, int status) const {
-  switch (status) {
-    case ARES_ENOTFOUND: return lookup_error::nxdomain;
-    case ARES_ENODATA: return lookup_error::nodata;
-    case ARES_ESERVFAIL: return lookup_error::servfail;
-    case ARES_EREFUSED: return lookup_error::refused;
-    case ARES_ENOMEM: return lookup_error::overloaded;
-    case ARES_ETIMEOUT:
-    case ARES_ECONNREFUSED: break;  // Or no descriptor, no network, no server: the sockets know.
-    default: return lookup_error::failed;
-  }
-  switch (asked.group->channels[asked.server]->last_errno()) {
-    case EMFILE:
-    case ENFILE:
-    case ENOMEM:
-    case ENOBUFS: return lookup_error::overloaded;
-    case ENETUNREACH:
-    case ENETDOWN:
-    case EHOSTUNREACH:
-    case ECONNREFUSED: return lookup_error::no_network;  // A local server that starts again.
-    case 0: return status == ARES_ETIMEOUT ? lookup_error::timeout : lookup_error::failed;
-    default: return lookup_error::failed;
-  }
 }
 
 void dns_client::tick() {

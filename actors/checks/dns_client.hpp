@@ -70,7 +70,6 @@ class dns_client {
   void renew(std::string stamp);
   void ask(std::unique_ptr<question> asked);
   void answer(std::unique_ptr<question> asked, int status, const ares_addrinfo* found);
-  [[nodiscard]] lookup_error error_of(const question& asked, int status) const;
 
   event_loop& loop_;
   const options settings_;

@@ -166,6 +166,31 @@ ares_ssize_t dns_channel::send(ares_socket_t fd, const iovec* parts, int count, 
   return sent;
 }
 
+lookup_error dns_channel::error_of(int status) const {
+  switch (status) {
+    case ARES_ENOTFOUND: return lookup_error::nxdomain;
+    case ARES_ENODATA: return lookup_error::nodata;
+    case ARES_ESERVFAIL: return lookup_error::servfail;
+    case ARES_EREFUSED: return lookup_error::refused;
+    case ARES_ENOMEM: return lookup_error::overloaded;
+    case ARES_ETIMEOUT:
+    case ARES_ECONNREFUSED: break;  // Or no descriptor, no network, no server: the sockets know.
+    default: return lookup_error::failed;
+  }
+  switch (last_errno_) {
+    case EMFILE:
+    case ENFILE:
+    case ENOMEM:
+    case ENOBUFS: return lookup_error::overloaded;
+    case ENETUNREACH:
+    case ENETDOWN:
+    case EHOSTUNREACH:
+    case ECONNREFUSED: return lookup_error::no_network;  // A local server that starts again.
+    case 0: return status == ARES_ETIMEOUT ? lookup_error::timeout : lookup_error::failed;
+    default: return lookup_error::failed;
+  }
+}
+
 std::shared_ptr<dns_servers> dns_servers::open(event_loop& loop, const dns_options& settings) {
   auto group = std::make_shared<dns_servers>();
   read_domains(*group, settings.resolv_conf);

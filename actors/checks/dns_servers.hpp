@@ -10,6 +10,7 @@
 #include <netinet/in.h>
 
 #include "actors/checks/event_loop.hpp"
+#include "actors/checks/failure_classification.hpp"
 
 namespace statushive::checks {
 
@@ -41,6 +42,8 @@ class dns_channel final : event_loop::listener {
   /// Of the latest call that failed, unless something was received since. c-ares reports our own
   /// lack of descriptors or network in the same words as a server that is not there.
   [[nodiscard]] int last_errno() const { return last_errno_; }
+  /// What a status of c-ares means here.
+  [[nodiscard]] lookup_error error_of(int status) const;
 
  private:
   void on_ready(int fd, bool is_readable, bool is_writable, bool is_failed) override;

@@ -61,6 +61,12 @@ void event_loop::unwatch(int fd) {
   epoll_ctl(epoll_, EPOLL_CTL_DEL, fd, &ignored);
 }
 
+void event_loop::close_watched(int fd) {
+  if (const auto index = static_cast<size_t>(fd); index < listeners_.size())
+    listeners_[index] = nullptr;
+  close(fd);
+}
+
 void event_loop::wake() {
   // Fails only when the counter is full, and then the loop wakes anyway.
   [[maybe_unused]] const auto written = eventfd_write(wake_up_, 1);

@@ -34,6 +34,8 @@ class event_loop {
   /// nothing of the descriptor, and its own deadline ends the matter.
   void watch(int fd, bool readable, bool writable, listener& owner);
   void unwatch(int fd);
+  /// Closes it, which ends the watching without another system call. REQUIRES: it has no duplicate
+  void close_watched(int fd);
 
   /// Ends the current or the next turn's waiting. From any thread.
   void wake();

@@ -23,8 +23,13 @@ bool says(std::string_view text, std::initializer_list<std::string_view> phrases
   return false;
 }
 
-std::string within(const failure_context& context) {
-  return " within " + std::to_string(context.timeout.count()) + " ms";
+failure of_place(failure_reason reason, const failure_context& context,
+                 std::string_view variant = {}) {
+  return failure_for(reason, {place(context)}, variant);
+}
+
+failure timed_out(failure_reason reason, const failure_context& context) {
+  return failure_for(reason, {place(context), std::to_string(context.timeout.count())});
 }
 
 /// "OpenSSL/3.0.22: error:0A00042E:SSL routines::tlsv1 alert protocol version" -> the part behind
@@ -45,79 +50,36 @@ failure connect_failure(const transfer_facts& facts, const failure_context& cont
   // Where the system has no IPv6 address of its own, as in most containers.
   const bool lacks_ipv6 = facts.os_errno == EADDRNOTAVAIL && facts.is_ipv6;
   switch (lacks_ipv6 ? ENETUNREACH : facts.os_errno) {
-    case ECONNREFUSED: return {connect_refused, place(context) + " refused the connection"};
+    case ECONNREFUSED: return of_place(connect_refused, context);
     case ENETUNREACH:
     case ENETDOWN:
-    case EAFNOSUPPORT:
-      return {network_unreachable, "This server has no route to the network of " + place(context)};
+    case EAFNOSUPPORT: return of_place(network_unreachable, context);
     case EHOSTUNREACH:
-    case EHOSTDOWN: return {host_unreachable, "No route to " + place(context)};
-    case ETIMEDOUT:
-      return {connect_timeout, "No answer to connecting to " + place(context) + within(context)};
+    case EHOSTDOWN: return of_place(host_unreachable, context);
+    case ETIMEDOUT: return timed_out(connect_timeout, context);
     case EMFILE:
     case ENFILE:
     case ENOMEM:
     case ENOBUFS:
-    case EADDRNOTAVAIL:
-      return {overloaded, "This server could not open a connection: " + words_for(facts.os_errno)};
+    case EADDRNOTAVAIL: return failure_for(overloaded, {words_for(facts.os_errno)}, "socket");
     default: break;
   }
   const auto why = facts.os_errno != 0 ? words_for(facts.os_errno) : cause(facts.error_text);
-  return {connect_failed, "Cannot connect to " + place(context) + ": " + why};
+  return failure_for(connect_failed, {place(context), why});
 }
 
 failure timeout_failure(const transfer_facts& facts, const failure_context& context) {
   // A failed handshake resets libcurl's connect time, so the start of TLS counts as connected, too.
   if (!facts.is_connected && !facts.certificate.is_begun) {
-    return {connect_timeout, "No answer to connecting to " + place(context) + within(context)};
+    return timed_out(connect_timeout, context);
   }
   if (facts.is_tls && !facts.is_handshaken) {
-    return {tls_timeout, "Connected to " + place(context) +
-                             ", but the TLS handshake did not finish" + within(context)};
+    return timed_out(tls_timeout, context);
   }
   if (!facts.is_answered) {
-    return {response_timeout, "No response from " + place(context) + within(context)};
+    return timed_out(response_timeout, context);
   }
-  return {body_timeout,
-          "The response of " + place(context) + " was not complete" + within(context)};
-}
-
-std::string days_ago(int64_t then, int64_t now) {
-  constexpr int64_t day = 86400;
-  if (now - then < day) return "less than a day ago";
-  const auto days = (now - then) / day;
-  return std::to_string(days) + (days == 1 ? " day ago" : " days ago");
-}
-
-failure certificate_failure(const transfer_facts& facts, const failure_context& context) {
-  const auto& verdict = facts.certificate;
-  const auto subject = "The certificate of " + place(context);
-  switch (verdict.error) {
-    case X509_V_OK:  // libcurl compares the name itself, after OpenSSL found the chain good.
-    case X509_V_ERR_HOSTNAME_MISMATCH:
-      return {tls_hostname_mismatch, subject + " is not for " + context.host};
-    case X509_V_ERR_CERT_HAS_EXPIRED: {
-      const auto age = days_ago(verdict.not_after, context.now_seconds);
-      if (verdict.depth == 0) return {tls_expired, subject + " expired " + age};
-      return {tls_chain_expired,
-              "An authority in the certificate chain of " + place(context) + " expired " + age};
-    }
-    case X509_V_ERR_CERT_NOT_YET_VALID:
-      return {tls_not_yet_valid,
-              subject + " is valid only from " + rfc3339(from_ms(verdict.not_before * 1000))};
-    case X509_V_ERR_DEPTH_ZERO_SELF_SIGNED_CERT:
-      return {tls_self_signed, subject + " is self-signed"};
-    case X509_V_ERR_SELF_SIGNED_CERT_IN_CHAIN:
-      return {tls_untrusted_root, subject + " comes from an authority that is not trusted here"};
-    case X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT:
-    case X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY:
-    case X509_V_ERR_UNABLE_TO_VERIFY_LEAF_SIGNATURE:
-      return {tls_chain_incomplete,
-              subject + " does not lead to a trusted authority: an intermediate one is missing"};
-    case X509_V_ERR_CERT_REVOKED: return {tls_revoked, subject + " was revoked"};
-    default: break;
-  }
-  return {tls_invalid, subject + " is invalid: " + X509_verify_cert_error_string(verdict.error)};
+  return timed_out(body_timeout, context);
 }
 
 failure handshake_failure(const transfer_facts& facts, const failure_context& context) {
@@ -126,55 +88,55 @@ failure handshake_failure(const transfer_facts& facts, const failure_context& co
   // before "version".
   if (says(text, {"wrong version number", "http request", "packet length too long",
                   "record layer failure"})) {
-    return {tls_not_tls, place(context) + " does not speak TLS"};
+    return of_place(tls_not_tls, context);
   }
   if (says(text, {"certificate required"})) {
-    return {tls_client_cert_required, place(context) + " demands a client certificate"};
+    return of_place(tls_client_cert_required, context);
   }
   if (says(text, {"alert protocol version", "unsupported protocol", "no protocols available"})) {
-    return {tls_version, place(context) + " and this server have no TLS version in common"};
+    return of_place(tls_version, context);
   }
   if (says(text, {"reset by peer"})) {
-    return {connection_reset, place(context) + " reset the connection during the TLS handshake"};
+    return of_place(connection_reset, context, "tls");
   }
   if (says(text, {"SSL_ERROR_SYSCALL", "unexpected eof"})) {
-    return {tls_handshake, place(context) + " closed the connection during the TLS handshake"};
+    return of_place(tls_handshake, context, "closed");
   }
-  return {tls_handshake, "The TLS handshake with " + place(context) + " failed: " + cause(text)};
+  return failure_for(tls_handshake, {place(context), cause(text)});
 }
 
 failure protocol_failure(const transfer_facts& facts, const failure_context& context) {
-  return {http_protocol,
-          place(context) + " did not answer in valid HTTP: " + cause(facts.error_text)};
+  return failure_for(http_protocol, {place(context), cause(facts.error_text)});
 }
 
 failure receive_failure(const transfer_facts& facts, const failure_context& context) {
   const std::string_view text = facts.error_text;
   if (says(text, {"certificate required"})) {
-    return {tls_client_cert_required, place(context) + " demands a client certificate"};
+    return of_place(tls_client_cert_required, context);
   }
   if (says(text, {"chunk", "hexadecimal", "HTTP/2"})) return protocol_failure(facts, context);
   if (says(text, {"unexpected eof"})) {
     if (facts.status == 0) {
-      return {empty_reply, place(context) + " closed the connection without a response"};
+      return of_place(empty_reply, context);
     }
-    return {body_truncated, place(context) + " closed the connection before the response's end"};
+    return of_place(body_truncated, context);
   }
-  return {connection_reset, place(context) + " reset the connection"};
+  return of_place(connection_reset, context);
 }
 
 failure unclassified(const transfer_facts& facts) {
-  return {internal,
-          "Internal error " + std::to_string(facts.curl_code) + ": " +
-              (facts.error_text.empty() ? curl_easy_strerror(static_cast<CURLcode>(facts.curl_code))
-                                        : cause(facts.error_text))};
+  return failure_for(internal, {std::to_string(facts.curl_code) + ": " +
+                                (facts.error_text.empty()
+                                     ? curl_easy_strerror(static_cast<CURLcode>(facts.curl_code))
+                                     : cause(facts.error_text))});
 }
 
 failure headers_failure(const failure_context& context) {
-  return {headers_too_large, "The headers of the response of " + place(context) + " are too long"};
+  return of_place(headers_too_large, context);
 }
 
 std::optional<failure> failure_of(const transfer_facts& facts, const failure_context& context) {
+  if (facts.is_proxy_failed) return failure_for(proxy_failed, {cause(facts.error_text)});
   if (facts.is_header_cut) return headers_failure(context);
   switch (facts.curl_code) {
     case CURLE_OK: return {};
@@ -186,26 +148,20 @@ std::optional<failure> failure_of(const transfer_facts& facts, const failure_con
     case CURLE_WEIRD_SERVER_REPLY:
     case CURLE_HTTP2:
     case CURLE_HTTP2_STREAM: return protocol_failure(facts, context);
-    case CURLE_URL_MALFORMAT: return failure{url_invalid, "The URL is not valid"};
+    case CURLE_URL_MALFORMAT: return failure_for(url_invalid, {"URL is not valid"});
     case CURLE_COULDNT_CONNECT: return connect_failure(facts, context);
     case CURLE_OPERATION_TIMEDOUT: return timeout_failure(facts, context);
-    case CURLE_PEER_FAILED_VERIFICATION: return certificate_failure(facts, context);
+    case CURLE_PEER_FAILED_VERIFICATION: return classify_certificate(facts.certificate, context);
     case CURLE_SSL_CONNECT_ERROR: return handshake_failure(facts, context);
-    case CURLE_SSL_CLIENTCERT:
-      return failure{tls_client_cert_required, place(context) + " demands a client certificate"};
+    case CURLE_SSL_CLIENTCERT: return of_place(tls_client_cert_required, context);
     case CURLE_SEND_ERROR:
     case CURLE_RECV_ERROR: return receive_failure(facts, context);
-    case CURLE_GOT_NOTHING:
-      return failure{empty_reply, place(context) + " closed the connection without a response"};
-    case CURLE_PARTIAL_FILE:
-      return failure{body_truncated,
-                     place(context) + " closed the connection before the response's end"};
-    case CURLE_BAD_CONTENT_ENCODING:
-      return failure{http_encoding,
-                     "The body from " + place(context) + " does not fit its Content-Encoding"};
+    case CURLE_GOT_NOTHING: return of_place(empty_reply, context);
+    case CURLE_PARTIAL_FILE: return of_place(body_truncated, context);
+    case CURLE_BAD_CONTENT_ENCODING: return of_place(http_encoding, context);
     case CURLE_OUT_OF_MEMORY:  // Also said of a header that is longer than libcurl's limit.
       if (facts.is_answered) return headers_failure(context);
-      return failure{overloaded, "This server is out of memory"};
+      return failure_for(overloaded);
     default: return unclassified(facts);
   }
 }
@@ -219,6 +175,7 @@ bool is_about_body(failure_reason reason) {
 }  // namespace
 
 std::string place(const failure_context& context) {
+  if (context.port == 0) return context.host;
   const bool is_v6 = context.host.find(':') != std::string::npos;
   return (is_v6 ? '[' + context.host + ']' : context.host) + ':' + std::to_string(context.port);
 }
@@ -230,14 +187,38 @@ failure classify_connect(int os_errno, bool is_ipv6, const failure_context& cont
   return connect_failure(facts, context);
 }
 
+failure classify_certificate(const certificate_verdict& verdict, const failure_context& context) {
+  switch (verdict.error) {
+    case X509_V_OK:  // libcurl compares the name itself, after OpenSSL found the chain good.
+    case X509_V_ERR_HOSTNAME_MISMATCH:
+      return failure_for(tls_hostname_mismatch, {place(context), context.host});
+    case X509_V_ERR_CERT_HAS_EXPIRED: {
+      const auto reason = verdict.depth == 0 ? tls_expired : tls_chain_expired;
+      const auto days = (context.now_seconds - verdict.not_after) / 86400;
+      if (days < 1) return of_place(reason, context, "today");
+      return failure_for(reason, {place(context), std::to_string(days), days == 1 ? "" : "s"});
+    }
+    case X509_V_ERR_CERT_NOT_YET_VALID:
+      return failure_for(tls_not_yet_valid,
+                         {place(context), rfc3339(from_ms(verdict.not_before * 1000))});
+    case X509_V_ERR_DEPTH_ZERO_SELF_SIGNED_CERT: return of_place(tls_self_signed, context);
+    case X509_V_ERR_SELF_SIGNED_CERT_IN_CHAIN: return of_place(tls_untrusted_root, context);
+    case X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT:
+    case X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY:
+    case X509_V_ERR_UNABLE_TO_VERIFY_LEAF_SIGNATURE: return of_place(tls_chain_incomplete, context);
+    case X509_V_ERR_CERT_REVOKED: return of_place(tls_revoked, context);
+    default: break;
+  }
+  return failure_for(tls_invalid, {place(context), X509_verify_cert_error_string(verdict.error)});
+}
+
 std::optional<failure> classify_transfer(const transfer_facts& facts,
                                          const failure_context& context) {
   const auto found = failure_of(facts, context);
   const bool is_wrong_status =
       facts.status >= 200 && !accepts(context.accepted_statuses, facts.status);
   if (is_wrong_status && (!found || is_about_body(found->reason))) {
-    return failure{http_status, "Status " + std::to_string(facts.status) + ", expected " +
-                                    context.accepted_statuses};
+    return failure_for(http_status, {std::to_string(facts.status), context.accepted_statuses});
   }
   if (!found && facts.status == 0) return unclassified(facts);
   return found;
@@ -248,19 +229,17 @@ failure classify_lookup(lookup_error error, const std::string& detail,
   const auto& host = context.host;
   switch (error) {
     case lookup_error::none: break;
-    case lookup_error::nxdomain: return {dns_nxdomain, "The name " + host + " does not exist"};
-    case lookup_error::nodata: return {dns_nodata, "The name " + host + " has no address"};
-    case lookup_error::servfail: return {dns_servfail, "The DNS server failed to look up " + host};
-    case lookup_error::refused: return {dns_refused, "The DNS server refused to look up " + host};
+    case lookup_error::nxdomain: return failure_for(dns_nxdomain, {host});
+    case lookup_error::nodata: return failure_for(dns_nodata, {host});
+    case lookup_error::servfail: return failure_for(dns_servfail, {host});
+    case lookup_error::refused: return failure_for(dns_refused, {host});
     case lookup_error::timeout:
-      return {dns_timeout, "The DNS server did not answer about " + host + within(context)};
-    case lookup_error::no_network:
-      return {network_unreachable, "This server reaches no DNS server to look up " + host};
-    case lookup_error::overloaded:
-      return {overloaded, "This server could not look up " + host + ": " + detail};
-    case lookup_error::failed: return {dns_failed, "The lookup of " + host + " failed: " + detail};
+      return failure_for(dns_timeout, {host, std::to_string(context.timeout.count())});
+    case lookup_error::no_network: return failure_for(network_unreachable, {host}, "dns");
+    case lookup_error::overloaded: return failure_for(overloaded, {host, detail}, "dns");
+    case lookup_error::failed: return failure_for(dns_failed, {host, detail});
   }
-  return {internal, "Internal error in the lookup of " + host};
+  return failure_for(internal, {"in the lookup of " + host});
 }
 
 }  // namespace statushive::checks

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "proto/model/checks/accepted_statuses.hpp"
+#include "proto/model/checks/reasons.hpp"
 #include "proto/model/checks/server_certificate.hpp"
 #include "proto/model/heartbeat.hpp"
 
@@ -19,11 +20,23 @@ struct certificate_verdict {
   int depth = 0;           ///< Of the certificate at fault; 0 is the server's own.
   int64_t not_before = 0;  ///< Unix seconds, of the certificate at fault.
   int64_t not_after = 0;
-  std::optional<server_certificate> own = {};  ///< The server's, if it is good; without its host.
+  std::optional<server_certificate> own = {};  ///< The server's.
+  // Set before the handshake.
+  std::string host = {};
+  bool is_tolerant = false;  ///< An error does not end it.
 };
 
-/// What one request showed, as libcurl and our callbacks saw it. Plain values, so that the table of
-/// failures is a pure function of them.
+/// When a connection came how far.
+struct connection_marks {
+  std::optional<steady_time> begun;
+  std::optional<steady_time> connected;
+  std::optional<steady_time> securing;
+  std::optional<steady_time> secured;
+  std::optional<steady_time> answered;
+};
+
+/// What one request showed, in libcurl's terms also where that had no part in it. Plain values, so
+/// that the table of failures is a pure function of them.
 struct transfer_facts {
   int curl_code = 0;       ///< CURLcode.
   int os_errno = 0;        ///< Of the last failed connect or socket call.
@@ -39,6 +52,8 @@ struct transfer_facts {
   bool is_answered = false;    ///< The first byte of a response came.
   bool is_header_cut = false;  ///< More bytes of headers than allowed.
   bool is_body_cut = false;    ///< More bytes of body than wanted: enough was read.
+  bool is_proxy_failed = false;
+  connection_marks marks;
   certificate_verdict certificate;
   std::string refused_address;  ///< Set when the guard refused a socket: the address, and why.
   std::string refusal;
@@ -53,10 +68,7 @@ struct failure_context {
   int64_t now_seconds = 0;  ///< Unix time, for the age of certificates.
 };
 
-struct failure {
-  failure_reason reason = failure_reason::internal;
-  std::string message;  ///< One sentence.
-};
+using failure = check_failure;
 
 /// Why the name of a host has no addresses.
 enum class lookup_error : uint8_t {
@@ -76,6 +88,9 @@ enum class lookup_error : uint8_t {
 
 /// Why there is no connection, by the errno of socket(2) or connect(2).
 [[nodiscard]] failure classify_connect(int os_errno, bool is_ipv6, const failure_context& context);
+
+[[nodiscard]] failure classify_certificate(const certificate_verdict& verdict,
+                                           const failure_context& context);
 
 /// Why the transfer does not show the target up, or nothing when the response was read and has an
 /// accepted status.

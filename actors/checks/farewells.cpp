@@ -21,8 +21,7 @@ void farewells::take(int fd) {
 }
 
 void farewells::end(std::list<connection>::iterator one) {
-  loop_.unwatch(one->fd);
-  close(one->fd);
+  loop_.close_watched(one->fd);
   by_fd_.erase(one->fd);
   open_.erase(one);
 }

@@ -23,12 +23,12 @@ check_result result_of(failure_reason reason) {
 bool is_timeout(failure_reason reason) {
   using enum failure_reason;
   return reason == dns_timeout || reason == connect_timeout || reason == tls_timeout ||
-         reason == response_timeout || reason == body_timeout;
+         reason == response_timeout || reason == body_timeout || reason == packet_loss;
 }
 
 }  // namespace
 
-running_check::running_check(order given)
+running_check::running_check(order&& given)
     : around_(given.around),
       plan_(std::move(given.taken)),
       policy_(std::move(given.policy)),
@@ -36,26 +36,27 @@ running_check::running_check(order given)
       started_(std::chrono::steady_clock::now()) {}
 
 void running_check::start() {
-  if (plan_.target) return go_to(*plan_.target);
+  if (plan_.target) return begin();
   const auto reason =
       has_foreign_scheme(request().url) ? failure_reason::url_scheme : failure_reason::url_invalid;
-  fail({reason, "The " + plan_.target.failure().message()});
+  fail(failure_for(reason, {plan_.target.failure().message()}));
 }
 
 void running_check::go_to(url_target next) {
   plan_.target = std::move(next);
   address_failure_.reset();
-  if (target().is_tls && !around_.trust.is_loaded()) {
-    return fail(
-        {failure_reason::internal, "This server has no certificate authorities to check with"});
+  if ((target().is_tls || request().starttls) && !around_.trust.is_loaded()) {
+    return fail(failure_for(failure_reason::internal, {}, "trust"));
   }
   if (const auto literal = target().literal) return guard({*literal});
   phase_ = phase::resolving;
+  resolving_since_ = std::chrono::steady_clock::now();
   around_.names.resolve(target().host, *this, request().looks_up_anew);
 }
 
 void running_check::on_resolved(const lookup_answer& answer) {
   phase_ = phase::running;
+  spent_[0] += std::chrono::steady_clock::now() - resolving_since_;
   if (answer.error != lookup_error::none) {
     return fail(classify_lookup(answer.error, answer.detail, context()));
   }
@@ -66,12 +67,16 @@ void running_check::on_resolved(const lookup_answer& answer) {
 void running_check::guard(std::vector<ip_address> addresses) {
   std::optional<failure> refused;
   std::erase_if(addresses, [&](const ip_address& address) {
+    const auto family = address.kind == ip_address::family::v4 ? ip_family::ipv4 : ip_family::ipv6;
+    if (request().family != ip_family::any && request().family != family) return true;
     const auto why = policy_->refusal(address);
     if (why && !refused) refused = blocked(address.str(), *why);
     return why.has_value();
   });
   if (addresses.empty()) {
-    return fail(refused.value_or(failure{failure_reason::dns_nodata, "The name has no address"}));
+    return fail(refused.value_or(failure_for(
+        failure_reason::dns_nodata,
+        {target().host, request().family == ip_family::ipv6 ? "AAAA" : "A"}, "record")));
   }
   if (!first_address_) {
     const auto v4 = std::ranges::find(addresses, ip_address::family::v4, &ip_address::kind);
@@ -111,38 +116,73 @@ failure_context running_check::context() const {
 }
 
 failure running_check::blocked(const std::string& address, std::string_view why) const {
-  const auto named = address + " (" + std::string(why) + ')';
-  auto message = plan_.target->literal ? "This server may not contact " + named
-                                       : plan_.target->host + " resolves to " + named +
-                                             ", which this server may not contact";
-  return {failure_reason::blocked_address, std::move(message)};
+  if (target().literal) return failure_for(failure_reason::blocked_address, {address, why});
+  return failure_for(failure_reason::blocked_address, {target().host, address, why}, "name");
 }
 
-void running_check::note_certificate(const server_certificate& seen) {
-  if (certificate_ && certificate_->not_after <= seen.not_after) return;
-  certificate_ = seen;
-  certificate_->host = target().host;
+void running_check::note(const transfer_facts& facts) {
+  const auto now = std::chrono::steady_clock::now();
+  const auto& at = facts.marks;
+  auto& [resolving, connecting, securing, receiving] = spent_;
+  if (at.begun) connecting += at.connected.value_or(now) - *at.begun;
+  if (at.securing) securing += at.secured.value_or(now) - *at.securing;
+  if (at.answered) receiving += now - *at.answered;
+
+  const auto& verdict = facts.certificate;
+  if (verdict.error != X509_V_OK && verdict.is_tolerant && !tolerated_)
+    tolerated_ = classify_certificate(verdict, context());
+  // Others may be anybody's, and nobody is to be warned of their end.
+  const bool is_its = verdict.error == X509_V_OK || verdict.error == X509_V_ERR_CERT_HAS_EXPIRED ||
+                      verdict.is_tolerant;
+  if (verdict.own && is_its && (!certificate_ || verdict.own->not_after < certificate_->not_after))
+    certificate_ = verdict.own;
 }
 
 void running_check::succeed(uint16_t status) {
-  finish({failure_reason::none, {}}, status);
+  const std::chrono::days wanted(request().certificate_days_min);
+  if (certificate_ && wanted.count() > 0 &&
+      certificate_->not_after < from_ms(context().now_seconds * 1000) + wanted) {
+    return fail(failure_for(failure_reason::tls_expires_soon,
+                            {certificate_->host, rfc3339(certificate_->not_after).substr(0, 10)}),
+                status);
+  }
+  if (const auto most = request().degraded_over;
+      most.count() > 0 &&
+      response_time_.value_or(whole_ms(std::chrono::steady_clock::now() - started_)) > most) {
+    return degrade(failure_for(failure_reason::slow_response, {std::to_string(most.count())}),
+                   status);
+  }
+  finish(check_result::up, tolerated_.value_or(failure{failure_reason::none, {}}), status);
+}
+
+void running_check::degrade(const failure& found, uint16_t status) {
+  finish(check_result::degraded, found, status);
 }
 
 void running_check::fail(failure found, uint16_t status) {
   if (is_timeout(found.reason) && is_own_delay(std::chrono::steady_clock::now())) {
-    found = {failure_reason::overloaded, "Timed out, but this server was late itself"};
+    found = failure_for(failure_reason::overloaded, {}, "late");
   }
   found = telling(std::move(found), std::move(address_failure_));
   found.message += way_to(found.reason);
-  finish(found, status);
+  finish(result_of(found.reason), found, status);
 }
 
-void running_check::finish(const failure& found, uint16_t status) {
+void running_check::finish(check_result result, const failure& found, uint16_t status) {
+  const auto now = std::chrono::steady_clock::now();
   if (std::exchange(phase_, phase::ended) == phase::resolving) {
     around_.names.forget(target().host, *this);
+    spent_[0] += now - resolving_since_;
   }
   auto outcome = outcome_without_start(plan_, found, started_);
-  outcome.response_time = whole_ms(std::chrono::steady_clock::now() - started_);
+  outcome.result = result;
+  outcome.response_time = response_time_.value_or(whole_ms(now - started_));
+  if (!response_time_) {
+    auto& timings = outcome.timings.emplace();
+    for (size_t i = 0; i < spent_.size(); ++i)
+      timings.*timed_parts[i] =
+          static_cast<uint16_t>(std::clamp<int64_t>(whole_ms(spent_[i]).count(), 0, UINT16_MAX));
+  }
   if (status != 0) outcome.status_code = status;
   outcome.address = first_address_;
   outcome.is_looked_up = is_looked_up_;

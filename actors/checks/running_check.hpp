@@ -10,6 +10,8 @@
 
 namespace statushive::checks {
 
+class odd_urls;
+
 /// One check from its start to its outcome, as far as all types agree: it resolves the host, asks
 /// the guard about every address, and lets its type (types/) connect to those that are left. All of
 /// it on the loop's thread; the deadline is kept by whoever owns the check.
@@ -33,6 +35,8 @@ class running_check : resolver::waiter {
     resolver& names;
     transfer_set& transfers;
     const tls_trust& trust;
+    tls_client& tls;
+    odd_urls& odd;
     owner& recipient;
     const check_engine::options& settings;
   };
@@ -44,7 +48,7 @@ class running_check : resolver::waiter {
     size_t slot;
   };
 
-  explicit running_check(order given);
+  explicit running_check(order&& given);
   virtual ~running_check() = default;
   running_check(const running_check&) = delete;
   running_check& operator=(const running_check&) = delete;
@@ -56,11 +60,14 @@ class running_check : resolver::waiter {
   /// Ends the check for a reason of ours.
   void cancel(failure why);
 
+  void wake_at(steady_time when) const { around_.recipient.wake_at(*this, when); }
+
   [[nodiscard]] size_t slot() const { return slot_; }
   [[nodiscard]] steady_time deadline() const { return plan_.deadline; }
   [[nodiscard]] const std::string& origin() const { return plan_.origin; }
 
  protected:
+  virtual void begin() { go_to(target()); }
   /// Begins with the target's addresses: at least one, all permitted.
   virtual void connect(std::vector<ip_address> addresses) = 0;
   /// The deadline came after connect(). Must end the check, or go_to() elsewhere.
@@ -76,8 +83,12 @@ class running_check : resolver::waiter {
   void go_to(url_target next);
   /// One address failed, and others may not.
   void note_failed_address(failure found);
-  /// The current target has shown it.
-  void note_certificate(const server_certificate& seen);
+  /// A connection is over: its times and its certificate count.
+  void note(const transfer_facts& facts);
+  /// In place of the check's own length; it has no parts then.
+  void set_response_time(std::chrono::milliseconds measured) { response_time_ = measured; }
+  /// Reached, and yet something is wrong.
+  void degrade(const failure& found, uint16_t status = 0);
   /// `status`: of an HTTP answer, 0 without one.
   void succeed(uint16_t status = 0);
   void fail(failure found, uint16_t status = 0);
@@ -95,7 +106,7 @@ class running_check : resolver::waiter {
   void on_resolved(const lookup_answer& answer) override;
   void guard(std::vector<ip_address> addresses);
   [[nodiscard]] bool is_own_delay(steady_time now) const;
-  void finish(const failure& found, uint16_t status);
+  void finish(check_result result, const failure& found, uint16_t status);
 
   const surroundings& around_;
   queued_check plan_;  ///< Its target is the current one.
@@ -106,6 +117,10 @@ class running_check : resolver::waiter {
   std::optional<failure> address_failure_;  ///< Of an address of the current target: its first.
   std::optional<ip_address> first_address_;
   std::optional<server_certificate> certificate_;
+  std::optional<failure> tolerated_;  ///< The first bad certificate.
+  steady_time resolving_since_;
+  std::array<steady_time::duration, timed_parts.size()> spent_{};
+  std::optional<std::chrono::milliseconds> response_time_;
   bool is_looked_up_ = false;
 };
 

@@ -11,6 +11,9 @@
 #include <openssl/err.h>
 #include <openssl/pem.h>
 #include <openssl/x509.h>
+#include <openssl/x509v3.h>
+
+#include "proto/vocabulary/text.hpp"
 
 namespace statushive::checks {
 namespace {
@@ -26,6 +29,27 @@ int64_t unix_seconds(const ASN1_TIME* moment) {
   return timegm(&fields);
 }
 
+std::string issuer_of(const X509* certificate) {
+  const auto* name = X509_get_issuer_name(certificate);
+  auto at = X509_NAME_get_index_by_NID(name, NID_organizationName, -1);
+  if (at < 0) at = X509_NAME_get_index_by_NID(name, NID_commonName, -1);
+  unsigned char* text = nullptr;
+  const int size =
+      at < 0 ? -1
+             : ASN1_STRING_to_UTF8(&text, X509_NAME_ENTRY_get_data(X509_NAME_get_entry(name, at)));
+  if (size < 0) return {};
+  auto issuer =
+      first_line({reinterpret_cast<char*>(text), static_cast<size_t>(size)}, issuer_bytes_max);
+  OPENSSL_free(text);
+  return issuer;
+}
+
+bool is_for(X509* certificate, const std::string& host) {
+  return X509_check_ip_asc(certificate, host.c_str(), 0) == 1 ||
+         X509_check_host(certificate, host.data(), host.size(),
+                         X509_CHECK_FLAG_NO_PARTIAL_WILDCARDS, nullptr) == 1;
+}
+
 server_certificate described(const X509* certificate) {
   server_certificate seen;
   std::array<uint8_t, EVP_MAX_MD_SIZE> digest{};
@@ -33,6 +57,7 @@ server_certificate described(const X509* certificate) {
   std::copy_n(digest.begin(), seen.fingerprint.size(), seen.fingerprint.begin());
   seen.not_before = from_ms(unix_seconds(X509_get0_notBefore(certificate)) * 1000);
   seen.not_after = from_ms(unix_seconds(X509_get0_notAfter(certificate)) * 1000);
+  seen.issuer = issuer_of(certificate);
   return seen;
 }
 
@@ -41,19 +66,27 @@ server_certificate described(const X509* certificate) {
 int on_verification(int is_good, X509_STORE_CTX* chain) {
   const auto* const ssl = static_cast<const SSL*>(
       X509_STORE_CTX_get_ex_data(chain, SSL_get_ex_data_X509_STORE_CTX_idx()));
-  auto* const verdict =
-      static_cast<certificate_verdict*>(SSL_CTX_get_ex_data(SSL_get_SSL_CTX(ssl), verdict_index()));
-  if (is_good != 0 && verdict != nullptr && X509_STORE_CTX_get_error_depth(chain) == 0) {
-    verdict->own = described(X509_STORE_CTX_get0_cert(chain));
+  auto* verdict = static_cast<certificate_verdict*>(SSL_get_app_data(ssl));
+  if (auto* of_context = SSL_CTX_get_ex_data(SSL_get_SSL_CTX(ssl), verdict_index()))
+    verdict = static_cast<certificate_verdict*>(of_context);
+  auto* const own = X509_STORE_CTX_get0_cert(chain);
+  if (!verdict->own) {
+    verdict->own = described(own);
+    verdict->own->host = verdict->host;
   }
-  if (is_good != 0 || verdict == nullptr || verdict->error != X509_V_OK) return is_good;
+  if (verdict->error != X509_V_OK) return verdict->is_tolerant ? 1 : 0;
+  if (is_good != 0) {
+    // The server's own comes last, so that a bad chain is told before a wrong name.
+    if (X509_STORE_CTX_get_error_depth(chain) > 0 || is_for(own, verdict->host)) return 1;
+    X509_STORE_CTX_set_error(chain, X509_V_ERR_HOSTNAME_MISMATCH);
+  }
   verdict->error = X509_STORE_CTX_get_error(chain);
   verdict->depth = X509_STORE_CTX_get_error_depth(chain);
   if (const auto* const culprit = X509_STORE_CTX_get_current_cert(chain)) {
     verdict->not_before = unix_seconds(X509_get0_notBefore(culprit));
     verdict->not_after = unix_seconds(X509_get0_notAfter(culprit));
   }
-  return is_good;
+  return verdict->is_tolerant ? 1 : 0;
 }
 
 bool is_hashed_name(const std::string& name) {
@@ -167,6 +200,36 @@ bool tls_trust::attach(SSL_CTX* context, certificate_verdict& verdict) const {
   SSL_CTX_set_options(context, SSL_OP_LEGACY_SERVER_CONNECT);
   offer_no_dhe(context);
   return SSL_CTX_set_ex_data(context, verdict_index(), &verdict) == 1;
+}
+
+const X509_STORE* tls_trust::version() const {
+  const std::lock_guard lock(mutex_);
+  return store_.get();
+}
+
+tls_session tls_client::begin(int fd, certificate_verdict& verdict) {
+  if (!context_ || SSL_CTX_get_cert_store(context_.get()) != trust_.version()) {
+    context_.reset(SSL_CTX_new(TLS_client_method()));
+    if (!context_ || !trust_.attach(context_.get(), verdict)) return nullptr;
+    SSL_CTX_set_ex_data(context_.get(), verdict_index(), nullptr);  // Each session has its own.
+    SSL_CTX_set_min_proto_version(context_.get(), TLS1_2_VERSION);
+    SSL_CTX_set_options(context_.get(),
+                        SSL_OP_ALL | SSL_OP_NO_TICKET | SSL_OP_IGNORE_UNEXPECTED_EOF);
+    SSL_CTX_set_mode(context_.get(),
+                     SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER | SSL_MODE_RELEASE_BUFFERS);
+    SSL_CTX_clear_mode(context_.get(),
+                       SSL_MODE_AUTO_RETRY);  // Endless tickets would hold the loop.
+    SSL_CTX_set_session_cache_mode(context_.get(), SSL_SESS_CACHE_OFF);
+  }
+  tls_session made(SSL_new(context_.get()));
+  if (!made || SSL_set_fd(made.get(), fd) != 1 || SSL_set_app_data(made.get(), &verdict) != 1)
+    return nullptr;
+  verdict.is_begun = true;
+  // RFC 6066, 3: names only.
+  if (!ip_address::parse(verdict.host))
+    SSL_ctrl(made.get(), SSL_CTRL_SET_TLSEXT_HOSTNAME, TLSEXT_NAMETYPE_host_name,
+             verdict.host.data());
+  return made;
 }
 
 }  // namespace statushive::checks

@@ -36,6 +36,8 @@ class tls_trust {
   /// Makes a connection agree to what browsers do, verify against these authorities and write what
   /// it finds to `verdict`, which must live as long as the context. False when out of memory.
   [[nodiscard]] bool attach(SSL_CTX* context, certificate_verdict& verdict) const;
+  /// Changes when they are read again.
+  [[nodiscard]] const X509_STORE* version() const;
 
  private:
   struct store_deleter {
@@ -59,6 +61,24 @@ class tls_trust {
   mutable std::mutex mutex_;  ///< Held while they are read, too: milliseconds.
   certificates store_;        ///< Null before they were found.
   source source_;  ///< Without a path where they are in a directory, which OpenSSL reads.
+};
+
+struct ssl_deleter {
+  void operator()(SSL* ssl) const { SSL_free(ssl); }
+};
+using tls_session = std::unique_ptr<SSL, ssl_deleter>;
+
+/// One context for a thread's own connections: making one takes 0.1 ms. No session is resumed, as
+/// that would not show the certificate.
+class tls_client {
+ public:
+  explicit tls_client(const tls_trust& trust) : trust_(trust) {}
+  /// Writes to `verdict`, which outlives the session. Null when out of memory.
+  [[nodiscard]] tls_session begin(int fd, certificate_verdict& verdict);
+
+ private:
+  const tls_trust& trust_;
+  std::unique_ptr<SSL_CTX, decltype(&SSL_CTX_free)> context_{nullptr, &SSL_CTX_free};
 };
 
 }  // namespace statushive::checks

@@ -10,10 +10,11 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include "actors/checks/web/headers.hpp"
+
 namespace statushive::checks {
 namespace {
 
-constexpr const char* user_agent = "StatusHive/" STATUSHIVE_VERSION;
 /// libcurl divides the time among the addresses of a host, so it must know it; the check ends a
 /// request itself, a little earlier.
 constexpr std::chrono::milliseconds libcurl_time_reserve{100};
@@ -43,18 +44,11 @@ std::string in_url_form(const ip_address& address) {
   return address.kind == ip_address::family::v6 ? '[' + address.str() + ']' : address.str();
 }
 
-/// Events, cameras, radio: what goes on until the visitor leaves.
-bool is_stream(const char* content_type) {
-  constexpr std::array kinds{"text/event-stream", "multipart/x-mixed-replace", "audio/", "video/"};
-  return content_type != nullptr && std::ranges::any_of(kinds, [&](const char* kind) {
-           return strncasecmp(content_type, kind, std::strlen(kind)) == 0;
-         });
-}
-
-bool has_length(CURL* easy) {
+/// Negative if none is stated.
+curl_off_t length_of(CURL* easy) {
   curl_off_t bytes = -1;
-  return curl_easy_getinfo(easy, CURLINFO_CONTENT_LENGTH_DOWNLOAD_T, &bytes) == CURLE_OK &&
-         bytes >= 0;
+  curl_easy_getinfo(easy, CURLINFO_CONTENT_LENGTH_DOWNLOAD_T, &bytes);
+  return bytes;
 }
 
 bool is_past(CURL* easy, CURLINFO moment) {
@@ -64,8 +58,8 @@ bool is_past(CURL* easy, CURLINFO moment) {
 
 }  // namespace
 
-transfer::transfer(const tls_trust& trust, farewells& leaving, size_t body_bytes_max)
-    : trust_(trust), leaving_(leaving), body_bytes_max_(body_bytes_max), easy_(curl_easy_init()) {
+transfer::transfer(const tls_trust& trust, farewells& leaving)
+    : trust_(trust), leaving_(leaving), easy_(curl_easy_init()) {
   if (easy_ && !set_fixed_options()) easy_.reset();
 }
 
@@ -78,24 +72,15 @@ bool transfer::append(string_list& list, const std::string& entry) {
 }
 
 bool transfer::set_fixed_options() {
-  // Neither asks for leave to send nothing, nor gives nothing a type. An encoding is asked for, as
-  // browsers do, but nobody reads the body: with CURLOPT_ACCEPT_ENCODING libcurl would decode it,
-  // and fail where it does not know the Content-Encoding.
-  for (const auto* const header :
-       {"Expect:", "Content-Type:", "Connection: close", "Accept-Encoding: gzip, deflate, br"}) {
-    if (!append(request_headers_, header)) return false;
-  }
   auto* const easy = easy_.get();
   curl_easy_setopt(easy, CURLOPT_PRIVATE, this);
   curl_easy_setopt(easy, CURLOPT_ERRORBUFFER, error_text_.data());
   curl_easy_setopt(easy, CURLOPT_NOSIGNAL, 1L);
-  curl_easy_setopt(easy, CURLOPT_PROXY, "");  // Not even the environment's.
+  curl_easy_setopt(easy, CURLOPT_NOPROXY, "");  // Not the environment's.
   curl_easy_setopt(easy, CURLOPT_PROTOCOLS_STR, "http,https");
   curl_easy_setopt(easy, CURLOPT_FOLLOWLOCATION, 0L);
   curl_easy_setopt(easy, CURLOPT_HTTP09_ALLOWED, 0L);
-  // Before 8.0.0 libcurl takes an HTTP/2 answer that was cut short for a whole one (its commit
-  // 48cd032623).
-  curl_easy_setopt(easy, CURLOPT_HTTP_VERSION, static_cast<long>(CURL_HTTP_VERSION_1_1));
+  curl_easy_setopt(easy, CURLOPT_SUPPRESS_CONNECT_HEADERS, 1L);
   curl_easy_setopt(easy, CURLOPT_COOKIEFILE, "");  // Reads none, but keeps those that are set.
   curl_easy_setopt(easy, CURLOPT_FRESH_CONNECT, 1L);
   curl_easy_setopt(easy, CURLOPT_FORBID_REUSE, 1L);
@@ -119,23 +104,58 @@ bool transfer::set_fixed_options() {
   curl_easy_setopt(easy, CURLOPT_HEADERFUNCTION, &transfer::on_header);
   curl_easy_setopt(easy, CURLOPT_HEADERDATA, this);
   curl_easy_setopt(easy, CURLOPT_WRITEFUNCTION, &transfer::on_body);
-  curl_easy_setopt(easy, CURLOPT_WRITEDATA, this);
-  return curl_easy_setopt(easy, CURLOPT_HTTPHEADER, request_headers_.get()) == CURLE_OK &&
-         curl_easy_setopt(easy, CURLOPT_USERAGENT, user_agent) == CURLE_OK;
+  return curl_easy_setopt(easy, CURLOPT_WRITEDATA, this) == CURLE_OK;
 }
 
-void transfer::set_method(http_method method) {
+void transfer::set_method(const transfer_spec& spec) {
+  using enum http_method;
   auto* const easy = easy_.get();
-  switch (method) {
-    case http_method::get: curl_easy_setopt(easy, CURLOPT_HTTPGET, 1L); break;
-    case http_method::head: curl_easy_setopt(easy, CURLOPT_NOBODY, 1L); break;
-    case http_method::post:
-      curl_easy_setopt(easy, CURLOPT_NOBODY, 0L);
-      curl_easy_setopt(easy, CURLOPT_POST, 1L);
-      curl_easy_setopt(easy, CURLOPT_POSTFIELDS, "");
-      curl_easy_setopt(easy, CURLOPT_POSTFIELDSIZE, 0L);
-      break;
+  is_head_ = spec.method == head;
+  curl_easy_setopt(easy, CURLOPT_HTTPGET, 1L);
+  curl_easy_setopt(easy, CURLOPT_NOBODY, is_head_ ? 1L : 0L);
+  curl_easy_setopt(easy, CURLOPT_CUSTOMREQUEST, std::string(name_of(spec.method)).c_str());
+  if (is_head_ ||
+      (spec.body.empty() && spec.method != post && spec.method != put && spec.method != patch))
+    return;
+  curl_easy_setopt(easy, CURLOPT_POSTFIELDS, spec.body.empty() ? "" : spec.body.data());
+  curl_easy_setopt(easy, CURLOPT_POSTFIELDSIZE, static_cast<long>(spec.body.size()));
+}
+
+/// `Name:` takes one of libcurl's own away, and `Name;` is an empty one (CURLOPT_HTTPHEADER).
+bool transfer::set_headers(std::string_view lines) {
+  request_headers_.reset();
+  for (const auto line : lines_of(lines)) {
+    std::string text(line);
+    if (text.find(':') == text.size() - 1) text.back() = ';';
+    if (!append(request_headers_, text)) return false;
   }
+  return append(request_headers_, "Expect:") && append(request_headers_, "Content-Type:") &&
+         curl_easy_setopt(easy_.get(), CURLOPT_HTTPHEADER, request_headers_.get()) == CURLE_OK;
+}
+
+void transfer::set_way(const transfer_spec& spec) {
+  auto* const easy = easy_.get();
+  is_http2_ = spec.is_http2;
+  const long version = !is_http2_    ? CURL_HTTP_VERSION_1_1
+                       : spec.is_tls ? CURL_HTTP_VERSION_2TLS
+                                     : CURL_HTTP_VERSION_2_PRIOR_KNOWLEDGE;
+  curl_easy_setopt(easy, CURLOPT_HTTP_VERSION, version);
+  // tls_trust verifies all the same.
+  curl_easy_setopt(easy, CURLOPT_SSL_VERIFYPEER, spec.is_tolerant ? 0L : 1L);
+  curl_easy_setopt(easy, CURLOPT_SSL_VERIFYHOST, spec.is_tolerant ? 0L : 2L);
+  curl_blob pem{const_cast<char*>(spec.client_certificate.data()), spec.client_certificate.size(),
+                CURL_BLOB_NOCOPY};
+  curl_easy_setopt(easy, CURLOPT_SSLCERT_BLOB, pem.len > 0 ? &pem : nullptr);
+  curl_easy_setopt(easy, CURLOPT_SSLKEY_BLOB, pem.len > 0 ? &pem : nullptr);
+
+  has_proxy_ = !spec.proxy_scheme.empty();
+  std::string proxy;  // Empty: not even the environment's.
+  if (has_proxy_)
+    proxy.append(spec.proxy_scheme)
+        .append("://" + in_url_form(spec.addresses.back()) + ':' + std::to_string(spec.port));
+  curl_easy_setopt(easy, CURLOPT_PROXY, proxy.c_str());
+  curl_easy_setopt(easy, CURLOPT_PROXYUSERPWD,
+                   spec.proxy_login.empty() ? nullptr : std::string(spec.proxy_login).c_str());
 }
 
 bool transfer::set_addresses(const transfer_spec& spec, const std::string& pin_name,
@@ -146,6 +166,7 @@ bool transfer::set_addresses(const transfer_spec& spec, const std::string& pin_n
   for (const auto& stale : stale_pins) {
     if (!append(resolve_, '-' + stale)) return false;
   }
+  if (!spec.proxy_scheme.empty()) return true;
   if (spec.addresses.size() == 1) {
     return append(connect_to_, "::" + in_url_form(spec.addresses[0]) + ':');
   }
@@ -186,9 +207,17 @@ bool transfer::prepare(const transfer_spec& spec, const std::string& pin_name,
   error_text_[0] = '\0';
   observed_ = {};
   observed_.is_tls = spec.is_tls;
-  if (!set_addresses(spec, pin_name, stale_pins) || !set_cookies(spec.cookies)) return false;
+  observed_.certificate.host = spec.host;
+  observed_.certificate.is_tolerant = spec.is_tolerant;
+  observed_.marks.begun = std::chrono::steady_clock::now();
+  body_bytes_max_ = spec.body_bytes_max;
+  reader_ = spec.reader;
+  if (!set_addresses(spec, pin_name, stale_pins) || !set_cookies(spec.cookies) ||
+      !set_headers(spec.headers))
+    return false;
   auto* const easy = easy_.get();
-  set_method(spec.method);
+  set_method(spec);
+  set_way(spec);
   curl_easy_setopt(easy, CURLOPT_TIMEOUT_MS,
                    static_cast<long>((spec.time_left + libcurl_time_reserve).count()));
   curl_easy_setopt(easy, CURLOPT_CONNECTTIMEOUT_MS,
@@ -225,11 +254,35 @@ transfer_facts transfer::facts(CURLcode code) const {
   }
   // The status decides where a body without a stated length has not ended, as it need not (RFC
   // 9112, 6.3), and where libcurl objects to a header's line that browsers pass over.
-  if ((code == CURLE_OPERATION_TIMEDOUT && is_head_read_ && !has_length(easy)) ||
+  if ((code == CURLE_OPERATION_TIMEDOUT && is_head_read_ && length_of(easy) < 0) ||
       (code == CURLE_WEIRD_SERVER_REPLY && status >= 200)) {
     facts.curl_code = CURLE_OK;
   }
+  // Before 8.0.0 libcurl takes an HTTP/2 answer that was cut short for a whole one (its commit
+  // 48cd032623).
+  if (code == CURLE_OK && is_http2_ && !is_head_ && status != 304 &&
+      length_of(easy) > static_cast<curl_off_t>(body_bytes_))
+    facts.curl_code = CURLE_PARTIAL_FILE;
+  add_marks(facts);
+  facts.is_proxy_failed = has_proxy_ && is_proxy_failed(facts);
   return facts;
+}
+
+void transfer::add_marks(transfer_facts& to) const {
+  const auto moment_of = [&](CURLINFO which) {
+    curl_off_t microseconds = 0;
+    curl_easy_getinfo(easy_.get(), which, &microseconds);
+    return *to.marks.begun + std::chrono::microseconds(microseconds);
+  };
+  if (to.is_connected && !to.marks.connected)
+    to.marks.connected = moment_of(CURLINFO_CONNECT_TIME_T);
+  if (to.is_handshaken) to.marks.secured = moment_of(CURLINFO_APPCONNECT_TIME_T);
+}
+
+bool transfer::is_proxy_failed(const transfer_facts& facts) const {
+  long status = 0;
+  curl_easy_getinfo(easy_.get(), CURLINFO_HTTP_CONNECTCODE, &status);
+  return status >= 300 || facts.curl_code == CURLE_PROXY;
 }
 
 curl_socket_t transfer::on_open_socket(void* self, curlsocktype /*purpose*/,
@@ -258,6 +311,8 @@ curl_socket_t transfer::on_open_socket(void* self, curlsocktype /*purpose*/,
 
 CURLcode transfer::on_tls_context(CURL* /*easy*/, void* context, void* self) {
   auto& owner = *static_cast<transfer*>(self);
+  owner.observed_.marks.connected = owner.observed_.marks.securing =
+      std::chrono::steady_clock::now();
   const bool is_attached =
       owner.trust_.attach(static_cast<SSL_CTX*>(context), owner.observed_.certificate);
   return is_attached ? CURLE_OK : CURLE_OUT_OF_MEMORY;
@@ -266,6 +321,7 @@ CURLcode transfer::on_tls_context(CURL* /*easy*/, void* context, void* self) {
 int transfer::on_close_socket(void* self, curl_socket_t fd) {
   auto& owner = *static_cast<transfer*>(self);
   if (owner.header_bytes_ == 0 || owner.is_endless_) return close(fd);
+  if (owner.is_http2_) shutdown(fd, SHUT_WR);  // It has no `Connection: close`.
   owner.leaving_.take(fd);
   return 0;
 }
@@ -278,13 +334,19 @@ bool transfer::is_body_wanted() {
   is_head_read_ = true;
   const char* type = nullptr;
   curl_easy_getinfo(easy_.get(), CURLINFO_CONTENT_TYPE, &type);
-  is_endless_ = is_stream(type) && !has_length(easy_.get());
+  is_endless_ =
+      reader_ == nullptr && type != nullptr && is_stream(type) && length_of(easy_.get()) < 0;
   return !is_endless_ && accepts(accepted_statuses_, static_cast<uint16_t>(status));
 }
 
 size_t transfer::on_header(char* bytes, size_t size, size_t count, void* self) {
   auto& owner = *static_cast<transfer*>(self);
   const auto length = size * count;
+  if (owner.header_bytes_ == 0) owner.observed_.marks.answered = std::chrono::steady_clock::now();
+  if (owner.reader_ != nullptr) {
+    const auto [name, value] = split_header({bytes, length});
+    owner.reader_->on_header(name, value);
+  }
   owner.header_bytes_ += length;
   if (owner.header_bytes_ > header_bytes_max) {
     owner.observed_.is_header_cut = true;
@@ -296,11 +358,13 @@ size_t transfer::on_header(char* bytes, size_t size, size_t count, void* self) {
   return 0;
 }
 
-size_t transfer::on_body(char* /*bytes*/, size_t size, size_t count, void* self) {
+size_t transfer::on_body(char* bytes, size_t size, size_t count, void* self) {
   auto& owner = *static_cast<transfer*>(self);
   owner.body_bytes_ += size * count;
-  if (owner.body_bytes_ <= owner.body_bytes_max_) return size * count;
-  owner.observed_.is_body_cut = owner.is_endless_ = true;
+  const bool wants_more = owner.reader_ == nullptr || owner.reader_->on_body({bytes, size * count});
+  owner.is_endless_ = owner.body_bytes_ > owner.body_bytes_max_;
+  if (wants_more && !owner.is_endless_) return size * count;
+  owner.observed_.is_body_cut = true;
   return 0;
 }
 

@@ -16,6 +16,18 @@
 
 namespace statushive::checks {
 
+/// Who wants more of an answer than its status.
+class answer_reader {
+ public:
+  /// The name is in lower case. Trailers come the same way.
+  virtual void on_header(std::string_view name, std::string_view value) = 0;
+  /// As it was sent, without the framing. False: that is enough.
+  [[nodiscard]] virtual bool on_body(std::string_view bytes) = 0;
+
+ protected:
+  ~answer_reader() = default;
+};
+
 /// One request to send: a hop of a check.
 struct transfer_spec {
   std::string url;
@@ -32,6 +44,18 @@ struct transfer_spec {
   std::chrono::milliseconds time_to_connect{};  ///< TLS included.
   const address_policy* policy =
       nullptr;  ///< Asked again before each connection; outlives the transfer.
+  std::string host;          ///< Whom a certificate must be for.
+  bool is_tolerant = false;  ///< Of a bad one.
+  bool is_http2 = false;
+  std::string headers;  ///< Each line ends with CR LF.
+  size_t body_bytes_max =
+      1 << 20;  ///< With the first byte beyond, it ends as if all had been read.
+  // These outlive the transfer.
+  std::string_view body;
+  std::string_view client_certificate;
+  std::string_view proxy_scheme;  ///< With it, the port and the last address are the proxy's.
+  std::string_view proxy_login;
+  answer_reader* reader = nullptr;
 };
 
 /// A libcurl easy handle with the options that all checks share, used again and again. libcurl
@@ -52,7 +76,7 @@ class transfer {
 
   /// `trust` and `leaving` must outlive the transfer. A transfer whose handle() is null could not
   /// be made: out of memory.
-  transfer(const tls_trust& trust, farewells& leaving, size_t body_bytes_max);
+  transfer(const tls_trust& trust, farewells& leaving);
   transfer(const transfer&) = delete;
   transfer& operator=(const transfer&) = delete;
 
@@ -81,7 +105,11 @@ class transfer {
 
   [[nodiscard]] static bool append(string_list& list, const std::string& entry);
   [[nodiscard]] bool set_fixed_options();
-  void set_method(http_method method);
+  void set_method(const transfer_spec& spec);
+  [[nodiscard]] bool set_headers(std::string_view lines);
+  void set_way(const transfer_spec& spec);
+  void add_marks(transfer_facts& to) const;
+  [[nodiscard]] bool is_proxy_failed(const transfer_facts& facts) const;
   [[nodiscard]] bool set_addresses(const transfer_spec& spec, const std::string& pin_name,
                                    const std::vector<std::string>& stale_pins);
   [[nodiscard]] bool set_cookies(const std::vector<std::string>& cookies);
@@ -95,7 +123,11 @@ class transfer {
 
   const tls_trust& trust_;
   farewells& leaving_;
-  const size_t body_bytes_max_;
+  size_t body_bytes_max_ = 0;
+  answer_reader* reader_ = nullptr;
+  bool has_proxy_ = false;
+  bool is_http2_ = false;
+  bool is_head_ = false;
   string_list request_headers_;
   string_list connect_to_;
   string_list resolve_;

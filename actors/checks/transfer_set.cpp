@@ -7,17 +7,14 @@ constexpr size_t idle_max = 512;
 
 }  // namespace
 
-transfer_set::transfer_set(event_loop& loop, const tls_trust& trust, size_t body_bytes_max)
-    : loop_(loop),
-      trust_(trust),
-      body_bytes_max_(body_bytes_max),
-      leaving_(loop),
-      multi_(curl_multi_init()) {
+transfer_set::transfer_set(event_loop& loop, const tls_trust& trust)
+    : loop_(loop), trust_(trust), leaving_(loop), multi_(curl_multi_init()) {
   if (multi_ == nullptr) return;
   curl_multi_setopt(multi_, CURLMOPT_SOCKETFUNCTION, &transfer_set::on_socket);
   curl_multi_setopt(multi_, CURLMOPT_SOCKETDATA, this);
   curl_multi_setopt(multi_, CURLMOPT_TIMERFUNCTION, &transfer_set::on_timer);
   curl_multi_setopt(multi_, CURLMOPT_TIMERDATA, this);
+  curl_multi_setopt(multi_, CURLMOPT_PIPELINING, CURLPIPE_NOTHING);
   curl_multi_setopt(multi_, CURLMOPT_MAXCONNECTS, 1L);  // None is kept; 0 would mean a default.
 }
 
@@ -30,7 +27,7 @@ transfer_set::~transfer_set() {
 transfer* transfer_set::start(const transfer_spec& spec, transfer::client& owner) {
   std::unique_ptr<transfer> fresh;
   if (idle_.empty()) {
-    fresh = std::make_unique<transfer>(trust_, leaving_, body_bytes_max_);
+    fresh = std::make_unique<transfer>(trust_, leaving_);
   } else {
     fresh = std::move(idle_.back());
     idle_.pop_back();

@@ -14,12 +14,14 @@ namespace statushive::checks {
 /// The requests of one event loop that are under way, in one libcurl multi handle. Of one thread.
 class transfer_set final : event_loop::listener {
  public:
-  transfer_set(event_loop& loop, const tls_trust& trust, size_t body_bytes_max);
+  transfer_set(event_loop& loop, const tls_trust& trust);
   ~transfer_set();
   transfer_set(const transfer_set&) = delete;
   transfer_set& operator=(const transfer_set&) = delete;
 
   [[nodiscard]] bool is_open() const { return multi_ != nullptr; }
+  /// For other connections of the loop, too.
+  [[nodiscard]] farewells& leaving() { return leaving_; }
 
   /// Starts a request, whose end `owner` will hear unless it aborts it. Null when out of memory.
   [[nodiscard]] transfer* start(const transfer_spec& spec, transfer::client& owner);
@@ -40,7 +42,6 @@ class transfer_set final : event_loop::listener {
 
   event_loop& loop_;
   const tls_trust& trust_;
-  const size_t body_bytes_max_;
   farewells leaving_;
   CURLM* multi_;
   std::optional<steady_time> deadline_;

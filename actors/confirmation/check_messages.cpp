@@ -68,6 +68,12 @@ std::string encode(const checks::check_outcome& outcome) {
   message.set_reason(static_cast<uint32_t>(outcome.reason));
   message.set_response_time_ms(whole_ms(outcome.response_time));
   if (outcome.status_code) message.set_status_code(*outcome.status_code);
+  if (outcome.address) message.set_address(outcome.address->str());
+  if (outcome.certificate) {
+    message.set_certificate_expires_at_ms(to_ms(outcome.certificate->not_after));
+    message.set_certificate_issuer(outcome.certificate->issuer);
+  }
+  if (outcome.timings) message.set_timings(statushive::encode(*outcome.timings));
   // Whoever records it cuts it between two characters.
   message.set_message(outcome.message.substr(0, 4 * heartbeat_message_bytes_max));
   return message.SerializeAsString();
@@ -88,6 +94,14 @@ result<checks::check_outcome> decode_check_outcome(std::string_view bytes) {
     outcome.status_code = static_cast<uint16_t>(message.status_code());
   }
   outcome.message = message.message();
+  if (const auto address = ip_address::parse(message.address())) outcome.address = *address;
+  if (message.has_certificate_expires_at_ms()) {
+    outcome.certificate.emplace().not_after = from_ms(message.certificate_expires_at_ms());
+    outcome.certificate->issuer = message.certificate_issuer().substr(0, issuer_bytes_max);
+  }
+  if (const auto timings = decode<check_timings>(message.timings());
+      timings && message.has_timings())
+    outcome.timings = *timings;
   return outcome;
 }
 

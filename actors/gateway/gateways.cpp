@@ -3,6 +3,7 @@
 #include <atomic>
 #include <utility>
 
+#include "actors/gateway/checks/control_push_gateway.hpp"
 #include "actors/gateway/control/account_sweeper.hpp"
 #include "actors/gateway/control/control_api_key_gateway.hpp"
 #include "actors/gateway/control/control_audit_gateway.hpp"
@@ -20,6 +21,8 @@
 #include "actors/gateway/control/control_storage_gateway.hpp"
 #include "actors/gateway/control/control_user_gateway.hpp"
 #include "actors/gateway/control/gateway_services.hpp"
+#include "actors/gateway/fleet/control_fleet_gateway.hpp"
+#include "actors/gateway/fleet/control_vantage_gateway.hpp"
 #include "actors/gateway/notifications/completions.hpp"
 #include "actors/gateway/notifications/control_notification_gateway.hpp"
 #include "cluster/exchange/questions.hpp"
@@ -52,7 +55,8 @@ void add_queue(figure_list& out, const std::string& name, const job_thread::stat
 class gateways::state {
  public:
   explicit state(const parts& from)
-      : proposer_(from.control, from.key, from.time, from.random),
+      : hooks_(from.hooks),
+        proposer_(from.control, from.key, from.time, from.random),
         passwords_("passwords",
                    {.queued_max = queued_passwords_max,
                     .queued_of_one_max = queued_passwords_of_account_max},
@@ -67,8 +71,8 @@ class gateways::state {
                     from.time),
         served_reads_("served reads", {.queued_max = queued_peer_reads_max}, from.time),
         backup_thread_("backups", {.queued_max = queued_backups_max}, from.time),
-        services_{from.control, from.key,    from.time,   from.random,  proposer_,
-                  passwords_,   long_reads_, peer_reads_, is_stopping_, &from.notifier},
+        services_{from.control, from.key,    from.time,    from.random,    proposer_, passwords_,
+                  long_reads_,  peer_reads_, is_stopping_, &from.notifier, &hooks_},
         monitors(services_, from.readers),
         history(services_, from.readers),
         incidents(services_),
@@ -87,6 +91,9 @@ class gateways::state {
         public_pages(services_, from.pages),
         events(services_, from.event_text),
         notifications(make_notification_gateway(services_, from.self)),
+        fleet(services_, {monitors, from.readers, events.feed().live(), from.self}),
+        vantage(services_, from.peers, from.self),
+        pushes(services_, from.self),
         sweeper(services_, from.self),
         peers_(from.peers) {
     if (peers_ != nullptr) serve_reads(from.heartbeats.history());
@@ -99,6 +106,7 @@ class gateways::state {
       peers_->serve(cluster::question::heartbeats, nullptr);
       peers_->serve(cluster::question::standings, nullptr);
     }
+    vantage.stop();
     passwords_.stop();
     long_reads_.stop();
     peer_reads_.stop();
@@ -114,6 +122,9 @@ class gateways::state {
   void show(figure_list& out) const {
     out.add(proposer_.counters());
     out.add(sessions.counters());
+    out.add(monitors.cache().counters());
+    out.add(vantage.trials(), {{"limit", "trial"}});
+    out.add(pushes.rates(), {{"limit", "push"}});
     out.add(sweeper.counters());
     out.add(backups.counters());
     out.add(history.exports());
@@ -162,6 +173,7 @@ class gateways::state {
   }
 
   std::atomic<bool> is_stopping_{false};
+  const node_hooks hooks_;
   command_proposer proposer_;
   job_thread passwords_;
   job_thread long_reads_;
@@ -188,6 +200,9 @@ class gateways::state {
   control_public_page_gateway public_pages;
   control_event_gateway events;
   std::unique_ptr<notification_gateway> notifications;
+  control_fleet_gateway fleet;
+  control_vantage_gateway vantage;
+  control_push_gateway pushes;
   account_sweeper sweeper;
 
  private:
@@ -262,6 +277,18 @@ event_gateway& gateways::events() {
 
 notification_gateway& gateways::notifications() {
   return *state_->notifications;
+}
+
+fleet_gateway& gateways::fleet() {
+  return state_->fleet;
+}
+
+push_gateway& gateways::pushes() {
+  return state_->pushes;
+}
+
+vantage_gateway& gateways::vantage() {
+  return state_->vantage;
 }
 
 std::string gateways::backup_failure() const {

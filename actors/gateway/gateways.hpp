@@ -13,13 +13,16 @@
 #include "actors/gateway/backup_gateway.hpp"
 #include "actors/gateway/cluster_gateway.hpp"
 #include "actors/gateway/event_gateway.hpp"
+#include "actors/gateway/fleet_gateway.hpp"
 #include "actors/gateway/history_gateway.hpp"
 #include "actors/gateway/incident_gateway.hpp"
 #include "actors/gateway/monitor_gateway.hpp"
+#include "actors/gateway/node_hooks.hpp"
 #include "actors/gateway/notification_gateway.hpp"
 #include "actors/gateway/owned_gateway.hpp"
 #include "actors/gateway/pages/pages_in_use.hpp"
 #include "actors/gateway/public_page_gateway.hpp"
+#include "actors/gateway/push_gateway.hpp"
 #include "actors/gateway/session_gateway.hpp"
 #include "actors/gateway/settings_gateway.hpp"
 #include "actors/gateway/status_page_gateway.hpp"
@@ -57,8 +60,8 @@ class gateways {
   /// longer than job_thread's patience.
   static constexpr size_t queued_passwords_max = 16;
   static constexpr size_t queued_passwords_of_account_max = 8;
-  static constexpr size_t queued_reads_max = 64;
-  static constexpr size_t queued_reads_of_account_max = 8;
+  static constexpr size_t queued_reads_max = 256;
+  static constexpr size_t queued_reads_of_account_max = 32;
   /// Of other nodes, or for them.
   static constexpr size_t queued_peer_reads_max = 1024;
   static constexpr size_t queued_peer_reads_of_account_max = 64;
@@ -86,6 +89,7 @@ class gateways {
     random_source& random;
     event_writer event_text;
     notify::notifier& notifier;
+    node_hooks hooks = {};
   };
   explicit gateways(const parts& from);
   ~gateways();
@@ -108,6 +112,9 @@ class gateways {
   [[nodiscard]] public_page_gateway& public_pages();
   [[nodiscard]] event_gateway& events();
   [[nodiscard]] notification_gateway& notifications();
+  [[nodiscard]] fleet_gateway& fleet();
+  [[nodiscard]] vantage_gateway& vantage();
+  [[nodiscard]] push_gateway& pushes();
   /// Why the latest backup of this node failed; empty if it did not.
   [[nodiscard]] std::string backup_failure() const;
 

@@ -60,6 +60,26 @@ struct measured_span {
   std::optional<uint32_t> response_ms_average;
   std::optional<uint32_t> response_ms_min;
   std::optional<uint32_t> response_ms_max;
+  std::optional<uint32_t> response_ms_p50 = {};
+  std::optional<uint32_t> response_ms_p95 = {};
+  std::optional<uint32_t> response_ms_p99 = {};
+};
+
+/// The outages that began for one reason.
+struct failure_count {
+  failure_reason reason = failure_reason::none;
+  uint32_t outages = 0;
+  std::chrono::seconds downtime{};
+  timestamp last_at;  ///< When the latest began.
+};
+
+/// Of the latest heartbeats in a window.
+struct recent_checks {
+  static constexpr size_t count_max = 50;
+  // Means of up and degraded.
+  std::optional<check_timings> timings;
+  std::chrono::milliseconds response_time{};
+  std::optional<certificate_facts> certificate;  ///< The latest.
 };
 
 /// How far statistics look back.
@@ -74,12 +94,11 @@ struct window_statistics {
   timestamp from;
   timestamp to;  ///< Now.
   measured_span measured;
-  std::optional<uint32_t> response_ms_p50;
-  std::optional<uint32_t> response_ms_p95;
-  std::optional<uint32_t> response_ms_p99;
   // From the changes of state that the cluster agreed on, as far back as they are kept.
   std::chrono::seconds downtime{};
   uint32_t incidents = 0;  ///< Times that the monitor went down.
+  std::vector<failure_count> failures = {};  ///< The longest first.
+  recent_checks recent = {};
 };
 
 /// How far apart the points of a series may be.
@@ -101,6 +120,8 @@ struct monitor_series {
   struct point {
     timestamp from;
     measured_span measured;
+    std::chrono::seconds downtime{};
+    std::optional<check_timings> timings = {};
   };
   timestamp from;
   timestamp to;

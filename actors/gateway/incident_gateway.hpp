@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "actors/gateway/reply.hpp"
+#include "proto/model/heartbeat.hpp"
 #include "proto/model/incident.hpp"
 
 namespace statushive {
@@ -18,6 +19,7 @@ struct incident_query {
   std::optional<monitor_id> monitor{};  ///< That they affect.
   uint32_t limit = 20;
   uint32_t offset = 0;
+  bool only_open = false;  ///< In place of a status.
 };
 
 struct incident_list {
@@ -38,6 +40,38 @@ struct incident_note {
   std::string message;
 };
 
+enum class timeline_type : uint8_t {
+  opened = 1,
+  transition,
+  update,
+  acknowledged,
+  message,
+  resolved
+};
+template <>
+inline constexpr auto names_of_enum<timeline_type> =
+    names_table<timeline_type>({{timeline_type::opened, "opened"},
+                                {timeline_type::transition, "transition"},
+                                {timeline_type::update, "update"},
+                                {timeline_type::acknowledged, "acknowledged"},
+                                {timeline_type::message, "notification"},
+                                {timeline_type::resolved, "resolved"}});
+
+/// Something that a monitor, a person or a channel did about an incident. Texts may be empty.
+struct timeline_entry {
+  timestamp at;
+  timeline_type type = timeline_type::opened;
+  std::string subject = {};  ///< The name of the monitor or channel, the address of the person.
+  std::string state = {};    ///< By its name: of the monitor, the incident or the message.
+  std::string text = {};
+  std::optional<monitor_id> monitor = {};
+  failure_reason reason = failure_reason::none;
+  std::vector<std::string> nodes = {};  ///< That saw a transition.
+};
+
+/// Beyond, the oldest of what machines did is left out.
+inline constexpr size_t timeline_machine_entries_max = 500;
+
 /// Incidents, for the edge. Errors beside proposal_done's: not_found `not_found`, permission_denied
 /// `not_owner` (another account's incident, monitor or page), `role_too_low`, `scope_missing`;
 /// resource_exhausted `too_many_incidents`, `too_many_incident_updates`; aborted `if_match_failed`;
@@ -57,6 +91,12 @@ class incident_gateway {
   /// Answers with the incident and the one new update.
   virtual void add_update(const caller& who, const incident_id& id, incident_note note,
                           reply<incident_report> answer) = 0;
+  /// Oldest first.
+  virtual void timeline(const caller& who, const incident_id& id,
+                        reply<std::vector<timeline_entry>> answer) = 0;
+  /// See storage/store/incidents/merge_store.hpp.
+  virtual void merge(const caller& who, const incident_id& id, std::vector<incident_id> others,
+                     reply<incident> answer) = 0;
   /// Whether it is on none of the status pages that the account has: who opened it for people to
   /// see it wants to know. False where that cannot be read.
   [[nodiscard]] virtual bool is_hidden(const incident& which) const = 0;

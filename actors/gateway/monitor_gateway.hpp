@@ -42,6 +42,14 @@ struct monitor_query {
   uint32_t limit = 50;
   uint32_t offset = 0;
   std::optional<std::string> name = {};  ///< Only what is called so.
+  std::optional<monitor_type> type = {};
+  std::optional<monitor_state> state = {};
+  std::string words = {};  ///< Each is in the name, the URL or a tag, whatever its capitals.
+
+  /// No index answers it: each of the account's monitors is looked at.
+  [[nodiscard]] bool is_search() const { return type || state || !words.empty(); }
+
+  friend auto operator<=>(const monitor_query&, const monitor_query&) = default;
 };
 
 /// A spec of which the interval may be left to the account's plan.

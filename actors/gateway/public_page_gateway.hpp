@@ -45,6 +45,8 @@ class public_page_gateway {
   /// How a page looks to those who have yet to give its password: name, slug, colours and language,
   /// and nothing else. Errors: not_found also for a page that asks for none.
   [[nodiscard]] virtual result<status_page_spec> cover(const page_name& which) const = 0;
+  /// Whether the host is a page's own domain, or that cannot be read. One point read.
+  [[nodiscard]] virtual bool has_domain(const std::string& host) const = 0;
   /// A page that shows the monitor to everybody, for its badges.
   virtual void show_monitor(const monitor_id& which, reply<shared_page> answer) = 0;
   /// Gives a pass for the page's password. A page that asks for none gives one for any. Further

@@ -38,6 +38,11 @@ class session_gateway {
   /// Errors: invalid_argument `invalid_grant` for a token that is unknown, used or expired.
   virtual void refresh(const std::string& refresh_token, const std::string& source_address,
                        reply<token_grant> answer) = 0;
+  /// Another access token for a refresh token that stays as it is: a browser's tabs share it. Needs
+  /// no leader. Errors: as refresh.
+  [[nodiscard]] virtual result<token_grant> resume(std::string_view refresh_token) const = 0;
+  /// See holder_of_code.
+  [[nodiscard]] virtual result<caller> invited(std::string_view sign_in_code) const = 0;
   /// Who an access token or an API key speaks for: checks the signature or hash, the expiry, and
   /// that user, session or key still exist. Does not block; runs on the caller's thread. Errors:
   /// unauthenticated `invalid_token`.

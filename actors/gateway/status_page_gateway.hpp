@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "actors/gateway/monitor_gateway.hpp"
+#include "actors/gateway/pages/public_page.hpp"
 #include "actors/gateway/reply.hpp"
 #include "proto/model/status_page.hpp"
 
@@ -41,6 +42,14 @@ struct status_page_changes {
   std::optional<std::string> password;  ///< Empty: none is asked for any more.
 };
 
+inline constexpr std::chrono::minutes page_draft_life{10};
+
+/// A page with changes that are not stored. The token holds all of it, so any node shows it.
+struct page_draft {
+  std::string token;
+  timestamp expires_at;
+};
+
 /// Status pages, for the edge. Errors beside proposal_done's: not_found `not_found`,
 /// permission_denied `not_owner` (another account's page or monitor), `role_too_low`,
 /// `scope_missing`, `plan_limit`; already_exists `slug_taken`, `domain_taken`; aborted
@@ -58,6 +67,10 @@ class status_page_gateway {
   virtual void create(const caller& who, status_page_changes wanted, reply<status_page> answer) = 0;
   virtual void update(const caller& who, const status_page_id& id, status_page_changes wanted,
                       reply<status_page> answer) = 0;
+  [[nodiscard]] virtual result<page_draft> draft(const caller& who, const status_page_id& id,
+                                                 status_page_changes wanted) const = 0;
+  /// For whoever has the token. Errors: not_found also for one that has expired.
+  virtual void preview(const std::string& token, reply<public_page> answer) = 0;
   virtual void remove(const caller& who, const status_page_id& id, reply<void> answer) = 0;
 };
 

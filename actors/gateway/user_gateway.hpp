@@ -50,6 +50,8 @@ class user_gateway {
   virtual ~user_gateway() = default;
 
   virtual void list(const caller& who, const user_query& query, reply<user_list> answer) = 0;
+  /// For every role: all users of the caller's account.
+  virtual void team(const caller& who, reply<user_list> answer) = 0;
   virtual void show(const caller& who, const user_id& id, reply<profile> answer) = 0;
   virtual void create(const caller& who, user_draft draft, reply<profile> answer) = 0;
   virtual void update(const caller& who, const user_id& id, user_changes changes,

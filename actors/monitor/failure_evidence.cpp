@@ -7,6 +7,19 @@
 
 namespace statushive::actors {
 
+void take_outcome(heartbeat& into, const checks::check_outcome& found) {
+  into.result = found.result;
+  into.reason = found.reason;
+  into.response_time = found.response_time;
+  into.status_code = found.status_code;
+  into.message = found.message;
+  into.timings = found.timings;
+  into.certificate.reset();
+  // Both or neither: outcomes have no timings while older nodes could not read them.
+  if (found.timings && found.certificate)
+    into.certificate = {found.certificate->not_after, found.certificate->issuer};
+}
+
 std::vector<heartbeat> seen_by(const std::vector<witness_report>& reports,
                                const heartbeat& failed) {
   std::vector<heartbeat> seen;
@@ -14,11 +27,7 @@ std::vector<heartbeat> seen_by(const std::vector<witness_report>& reports,
   for (const auto& [witness, found] : reports) {
     auto& beat = seen.emplace_back(failed);
     beat.node = witness;
-    beat.result = found.result;
-    beat.reason = found.reason;
-    beat.response_time = found.response_time;
-    beat.status_code = found.status_code;
-    beat.message = found.message;
+    take_outcome(beat, found);
     storage::cut_to_recordable(beat);
   }
   return seen;
@@ -33,6 +42,7 @@ heartbeat seen_elsewhere(heartbeat failed, const std::vector<heartbeat>& witness
   failed.result = check_result::degraded;
   failed.response_time = found->response_time;
   failed.status_code = found->status_code;
+  failed.timings = found->timings;
   std::string names;
   for (const auto& name : reached_from)
     names += (names.empty() ? "" : ", ") + name;

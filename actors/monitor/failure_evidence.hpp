@@ -18,4 +18,6 @@ namespace statushive::actors {
 [[nodiscard]] heartbeat seen_elsewhere(heartbeat failed, const std::vector<heartbeat>& witnesses,
                                        const std::vector<std::string>& reached_from);
 
+void take_outcome(heartbeat& into, const checks::check_outcome& found);
+
 }  // namespace statushive::actors

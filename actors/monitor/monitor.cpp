@@ -37,12 +37,15 @@ void monitor_actor_state::set_spec(monitor_spec changed) {
   spec = std::move(changed);
   spec.name = {};
   spec.tags = {};
+  // All nodes would read the same.
+  if (spec.type == monitor_type::push) spec.confirmations = 0;
 }
 
 void monitor_actor_state::record(heartbeat beat, timestamp at, std::vector<heartbeat> witnesses) {
   count(beat);
   report_forbidden(beat.reason == failure_reason::blocked_address);
   storage::cut_to_recordable(beat);
+  if (beat.timings) beat.timings = timings.of(*beat.timings, beat.response_time);
   const auto verdict = transitions->decide(beat, at, std::move(witnesses), spec.recover_after);
   self->send(place.shard, record_heartbeat{std::move(beat), verdict.token});
   if (verdict.withdraw_proposal) withdraw();
@@ -52,8 +55,9 @@ void monitor_actor_state::count(const heartbeat& beat) const {
   auto& counters = *environment->counters;
   const auto type = static_cast<size_t>(spec.type);
   node_counters::add(counters.results.at(type)[beat.result]);
-  if (beat.reason != failure_reason::none) node_counters::add(counters.failures[beat.reason]);
-  if (beat.attempt == 1) counters.start_delays.observe(beat.start_delay);
+  if (beat.reason != failure_reason::none && beat.result != check_result::up)
+    node_counters::add(counters.failures[beat.reason]);
+  if (beat.attempt == 1) counters.start_delays.observe(beat.start_delay - unasked_for);
   if (beat.result != check_result::no_data) {
     counters.response_times.at(type).observe(beat.response_time);
   }
@@ -144,6 +148,8 @@ void monitor_actor_state::on_revised(monitor& value) {
   if (!spec.active) return;
   if (!(is_resumed || is_retargeted || is_rescheduled)) {
     if (check.is_repeating) set_alarm();  // After another retry interval, perhaps.
+    is_pushed = spec.type == monitor_type::push;
+    if (is_pushed) go_on(now());
     return;
   }
   const auto at = now();
@@ -180,6 +186,7 @@ monitor_impl::behavior_type monitor_behavior(
   return {
       [self](const alarm& a) { self->state.on_alarm(a.why); },
       [self](const check_completed& done) { self->state.on_completed(done); },
+      [self](check_wanted& asked) { self->state.on_asked(asked); },
       [self](failure_judged& judged) { self->state.on_judged(judged); },
       [self](const heartbeat_recorded& answer) { self->state.on_recorded(answer); },
       [self](const transition_answered& answer) { self->state.on_answered(answer); },

@@ -33,7 +33,7 @@ struct slot_check {
   bool is_stale = false;      ///< The outcome is not about the present spec.
   bool is_repeating = false;  ///< None is in flight, and the slot has no heartbeat yet.
   bool is_doubted = false;    ///< It is repeated soon, because nobody else could confirm it.
-  bool is_made_up = false;    ///< Late, for the shard's former owner: the next slot waits for it.
+  bool is_made_up = false;    ///< Late, or beside the grid: the next slot waits for it.
   steady_time started;
   steady_time ended;  ///< When none is in flight.
   timestamp slot;
@@ -65,6 +65,12 @@ struct monitor_actor_state {
   std::unique_ptr<heartbeat> failure;
   uint32_t confirmation_token = 0;
   steady_time confirm_again_at;
+  std::vector<decltype(check_wanted::answer)> askers;  ///< As many as trials_max lets through.
+  bool is_pushed = false;                              ///< Since the slot in hand began.
+  /// Of the slot in hand: what had passed when the monitor was made or changed. That is no
+  /// lateness.
+  std::chrono::milliseconds unasked_for{};
+  steady_timings timings;
   bool will_propose_again = false;
   std::optional<monitor_state> reported_state;  ///< As which the node's gauge has this monitor.
   bool is_forbidden = false;  ///< The address, as the latest check found; counted by a gauge, too.
@@ -72,6 +78,7 @@ struct monitor_actor_state {
   void init(const monitor& subject, std::optional<timestamp> last_slot, first_check when);
   void on_alarm(alarm::cause why);
   void on_completed(const check_completed& done);
+  void on_asked(check_wanted& asked);
   void on_judged(failure_judged& judged);
   void on_recorded(const heartbeat_recorded& answer);
   void on_answered(const transition_answered& answer);
@@ -90,6 +97,8 @@ struct monitor_actor_state {
   void begin_check(slot_check next);
   [[nodiscard]] steady_time repetition_due() const;
   void repeat_failed_check(moment at);
+  void begin_repetition(moment at);
+  void check_at_once(moment at);
   void drop_check();
   void check_current(moment at);
   [[nodiscard]] std::optional<timestamp> slot_of_untold_news() const;

@@ -86,6 +86,7 @@ void monitor_actor_state::make_up(moment at) {
   if (const auto slot = slot_of_untold_news()) schedule->give_back(*slot);
   check_current(at);
   check.is_made_up = is_checking();
+  unasked_for = {};
 }
 
 void monitor_actor_state::check_current(moment at) {
@@ -93,12 +94,29 @@ void monitor_actor_state::check_current(moment at) {
     should_check_soon = true;
   } else if (const auto slot = schedule->take_current(at.wall)) {
     begin_slot(*slot, at);
+    unasked_for = check.start_delay;
   }
+}
+
+/// Beside the grid, in a slot of its own.
+void monitor_actor_state::check_at_once(moment at) {
+  if (check.is_repeating) return begin_repetition(at);
+  if (has_slot_in_hand()) return;
+  begin_slot(at.wall, at);
+  check.is_made_up = true;
+}
+
+void monitor_actor_state::on_asked(check_wanted& asked) {
+  if (!spec.active) return asked.answer(invalid_field("active", "is false: it is not checked"));
+  if (failure) return asked.answer(*failure);
+  askers.push_back(std::move(asked.answer));
+  check_at_once(now());
 }
 
 void monitor_actor_state::begin_slot(timestamp slot, moment at) {
   should_check_soon = false;
   attempts = {};
+  unasked_for = {};
   slot_check first;
   first.started = at.steady;
   first.slot = slot;
@@ -120,6 +138,10 @@ void monitor_actor_state::repeat_failed_check(moment at) {
     check = {};
     return;
   }
+  begin_repetition(at);
+}
+
+void monitor_actor_state::begin_repetition(moment at) {
   slot_check next;
   next.started = at.steady;
   next.slot = check.slot;
@@ -134,8 +156,9 @@ void monitor_actor_state::begin_check(slot_check next) {
   if (++last_check_token == 0) ++last_check_token;
   check = next;
   check.token = last_check_token;
-  self->send(environment->checker,
-             start_check{caf::actor_cast<check_client_actor>(self), check.token, {spec}});
+  self->send(
+      environment->checker,
+      start_check{caf::actor_cast<check_client_actor>(self), check.token, {spec, 0, false, id}});
 }
 
 void monitor_actor_state::give_up_lost_check(moment at) {
@@ -172,11 +195,7 @@ void monitor_actor_state::on_completed(const check_completed& done) {
   }
   heartbeat beat;
   beat.start_delay = ended.start_delay + outcome.queue_time;
-  beat.result = outcome.result;
-  beat.reason = outcome.reason;
-  beat.response_time = outcome.response_time;
-  beat.status_code = outcome.status_code;
-  beat.message = outcome.message;
+  take_outcome(beat, outcome);
   conclude(ended, std::move(beat), at);
   go_on(at);
 }
@@ -188,6 +207,8 @@ void monitor_actor_state::go_on(moment at) {
   } else if (check.is_repeating) {
     set_alarm();
   }
+  if (!is_checking() && !failure && std::exchange(is_pushed, false) && spec.active)
+    check_at_once(at);
 }
 
 void monitor_actor_state::conclude(const slot_check& ended, heartbeat beat, moment at) {
@@ -202,6 +223,8 @@ void monitor_actor_state::conclude(const slot_check& ended, heartbeat beat, mome
     beat.reason = failure_reason::internal;
     beat.message = "this node stood still during the check";
   }
+  for (const auto& answer : std::exchange(askers, {}))
+    answer(beat);
   const bool is_news = transitions->is_news(beat.result);
   const bool is_spoiled = beat.result == check_result::no_data && !is_late;
   if (!attempts.decides(beat.result, is_news, spec.retries) && !is_late) {

@@ -104,7 +104,7 @@ result<void> lookout::look_at_certificate(const monitor_id& of, const server_cer
   if (!known) return known.failure();
   const auto told = known->value_or(alert());
   const bool is_named =
-      told.monitors.size() >= incident_monitors_max || std::ranges::count(told.monitors, of) > 0;
+      told.monitors.size() >= alert_monitors_max || std::ranges::count(told.monitors, of) > 0;
   if (!*is_heard || trouble.edition == 0 || (told.edition >= trouble.edition && is_named))
     return {};
   facts.topic = alert_topic::certificate;

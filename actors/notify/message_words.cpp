@@ -4,6 +4,7 @@
 
 #include "actors/zones/wall_clock.hpp"
 #include "proto/model/automatic_incident.hpp"
+#include "proto/model/checks/reasons.hpp"
 
 namespace statushive::notify {
 namespace {
@@ -141,7 +142,7 @@ class message_writer {
         (language_ == page_language::english && !facts.detail.empty()))
       return facts.detail;
     return std::string(reason_words(facts.reason, language_)) +
-           (facts.detail.empty() ? "" : " (" + facts.detail + ')');
+           (facts.detail.empty() ? "" : " (" + message_in_french(facts.reason, facts.detail) + ')');
   }
 
   void add_line(const std::string& line) { made_.text += (made_.text.empty() ? "" : "\n") + line; }

@@ -32,6 +32,19 @@ void page_builder::measure(const built_page& page, figures earlier, measured don
   });
 }
 
+result<public_page> page_builder::view_draft(const status_page& draft) const {
+  const auto now = parts_.time.now();
+  const auto facts = read_page(parts_.control.view(), draft, 0, now);
+  if (!facts) return facts.failure();
+  built_page subjects;
+  subjects.oldest = facts->oldest;
+  for (const auto& one : facts->monitors)
+    subjects.monitors.push_back({one.id, one.number});
+  const auto past = measured_now(subjects, nullptr);
+  if (!past) return past.failure();
+  return public_view(*facts, **past, now);
+}
+
 void page_builder::stop() {
   quick_.stop();
   slow_.stop();

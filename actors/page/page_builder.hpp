@@ -33,6 +33,8 @@ class page_builder final : public page_source {
 
   void build(const status_page_id& id, figures with, built done) override;
   void measure(const built_page& page, figures earlier, measured done) override;
+  /// What a page that is not stored would show; on the caller's thread.
+  [[nodiscard]] result<public_page> view_draft(const status_page& draft) const;
   /// Waits for what is under way; the others are answered with `stopping`. Idempotent.
   void stop();
 

@@ -116,15 +116,20 @@ void add_figures(const monitor_figures& figures, bool shows_response_times, publ
 
 result<page_facts> read_page(const table_reader& state, const status_page_id& id, uint64_t index,
                              timestamp now) {
-  page_facts facts;
-  facts.index = index;
   auto page = find_status_page(state, id);
   if (!page) return page.failure();
   if (!*page) return no_such_page(id);
-  facts.page = **std::move(page);
+  return read_page(state, **std::move(page), index, now);
+}
+
+result<page_facts> read_page(const table_reader& state, status_page page, uint64_t index,
+                             timestamp now) {
+  page_facts facts;
+  facts.index = index;
+  facts.page = std::move(page);
   const auto owner = find_account(state, facts.page.account);
   if (!owner) return owner.failure();
-  if (!*owner) return no_such_page(id);
+  if (!*owner) return no_such_page(facts.page.id);
   facts.oldest = oldest_shown(**owner, now);
   if (auto read = read_monitors(state, facts); !read) return read.failure();
   if (auto read = read_incidents(state, now, facts); !read) return read.failure();

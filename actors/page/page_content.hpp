@@ -35,6 +35,9 @@ struct page_facts {
 /// not_found `not_found` where there is no such page; corruption, unavailable `storage_failed`.
 [[nodiscard]] result<page_facts> read_page(const storage::table_reader& state,
                                            const status_page_id& id, uint64_t index, timestamp now);
+/// The same of one that need not be stored.
+[[nodiscard]] result<page_facts> read_page(const storage::table_reader& state, status_page page,
+                                           uint64_t index, timestamp now);
 
 /// The page as visitors may see it: nothing in it names a monitor's target, a person, or a resource
 /// that is not on the page, and monitors have the names that the page gives them, in incidents too.

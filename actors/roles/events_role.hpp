@@ -42,6 +42,8 @@ using shard_supervisor_actor = caf::typed_actor<
     caf::reacts_to<events_applied>,
     // The assignment that it asked for.
     caf::reacts_to<assignment_loaded>,
+    // Somebody asks for a check now.
+    caf::reacts_to<check_wanted>,
     // Ends the shards, then itself.
     caf::reacts_to<stop_shard>>;
 

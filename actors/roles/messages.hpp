@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
 #include <vector>
@@ -81,6 +82,15 @@ struct monitor_moved {
   monitor_standing standing;
 };
 
+/// To a monitor, through the supervisor and its shard.
+struct check_wanted {
+  monitor_id id;
+  monitor_number number;
+  /// With the next check that ends, before any repetition or confirmation. Must only hand over.
+  /// Dropped where the monitor does not run.
+  std::function<void(result<heartbeat>)> answer;
+};
+
 /// To a shard.
 struct monitor_removed {
   monitor_number number;
@@ -149,6 +159,7 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(statushive::actors::transition_answered)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(statushive::actors::monitor_revised)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(statushive::actors::monitor_moved)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(statushive::actors::monitor_removed)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(statushive::actors::check_wanted)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(statushive::actors::stop_monitor)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(statushive::actors::shard_loaded)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(statushive::actors::outage_moved)

@@ -16,6 +16,8 @@ using monitor_actor = caf::typed_actor<
     caf::reacts_to<alarm>,
     // Its check has ended.
     caf::reacts_to<check_completed>,
+    // Somebody asks for a check now.
+    caf::reacts_to<check_wanted>,
     // What other nodes say to its failure.
     caf::reacts_to<failure_judged>,
     // A heartbeat that a transition waits for is written, or lost.

@@ -24,6 +24,8 @@ using shard_actor = caf::typed_actor<
     caf::reacts_to<monitor_moved>,
     // One of its incident trackers has nothing left to do.
     caf::reacts_to<outage_followed>,
+    // Somebody asks for a check now.
+    caf::reacts_to<check_wanted>,
     // A monitor was deleted.
     caf::reacts_to<monitor_removed>,
     // Ends its monitors, submits its batch and ends.

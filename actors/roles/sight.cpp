@@ -12,6 +12,7 @@ using enum failure_reason;
 
 /// Longer than that nobody waits for a word about a failure.
 constexpr std::chrono::seconds patience_max{10};
+constexpr std::chrono::milliseconds landmark_pause{10};
 
 bool is_lookup_failure(failure_reason reason) {
   return reason >= dns_nxdomain && reason <= dns_failed;
@@ -57,9 +58,25 @@ std::deque<sight::landmark>::iterator sight::find(const checks::check_request& r
                               [&](const landmark& one) { return one.request.url == request.url; });
 }
 
+void sight::refer_to(const std::vector<std::string>& urls) {
+  for (const auto& url : urls) {
+    checks::check_request request;
+    request.type = type_of_url(url);
+    request.url = url;
+    request.looks_up_anew = true;
+    const auto literal = target_of(request.type, url).value().literal;
+    references_.at(static_cast<size_t>(sense_of(none, literal).value_or(sense::internet)))
+        .push_back(request);
+    if (!literal) references_.at(static_cast<size_t>(sense::names)).push_back(request);
+  }
+}
+
 void sight::note(const checks::check_request& request, const checks::check_outcome& found,
                  steady_time now) {
   if (found.result == check_result::up && found.address) {
+    // A busy node would replace all of them many times a second.
+    if (landmarks_.size() == landmarks_max && now - noted_at_ < landmark_pause) return;
+    noted_at_ = now;
     remember(request, found.address, found.is_looked_up, now);
   } else if (const auto known = find(request); known != landmarks_.end()) {
     known->watched_until = next_check_by(request, now);
@@ -76,7 +93,7 @@ void sight::remember(const checks::check_request& request, const std::optional<i
   }
   if (landmarks_.size() >= landmarks_max) landmarks_.pop_back();
   auto& fresh = landmarks_.emplace_front(
-      landmark{request, host_of(request), address, is_looked_up, next_check_by(request, now)});
+      landmark{request, address, is_looked_up, next_check_by(request, now)});
   fresh.request.timeout = std::min<std::chrono::milliseconds>(request.timeout, patience_max);
   fresh.request.looks_up_anew = true;
 }
@@ -115,18 +132,22 @@ std::vector<checks::check_request> sight::look_again(sense with, steady_time now
 std::vector<checks::check_request> sight::choose(sense with, const failed_check* because,
                                                  steady_time watched_at) {
   const auto own_host = because != nullptr ? host_of(because->request) : std::string();
+  auto named = references_.at(static_cast<size_t>(with));
+  std::erase_if(named, [&](const auto& one) { return host_of(one) == own_host; });
+  if (!named.empty()) return named;
   std::vector<landmark> chosen;
   for (auto one = landmarks_.begin();
        one != landmarks_.end() && chosen.size() < landmarks_of_look;) {
     const auto is_same = [&](const std::string& host, const std::optional<ip_address>& address) {
-      return one->host == host || (with != sense::names && one->address == address);
+      return host_of(one->request) == host || (with != sense::names && one->address == address);
     };
     const bool is_fit =
         with == sense::names ? one->is_looked_up : sense_of(none, one->address) == with;
     if (!is_fit || one->watched_until < watched_at ||
         (because != nullptr && is_same(own_host, because->address)) ||
-        std::ranges::any_of(
-            chosen, [&](const auto& other) { return is_same(other.host, other.address); })) {
+        std::ranges::any_of(chosen, [&](const auto& other) {
+          return is_same(host_of(other.request), other.address);
+        })) {
       ++one;
       continue;
     }
@@ -145,10 +166,10 @@ bool sight::learn(sense with, const checks::check_outcome& found) {
   auto& used = eye_of(with);
   if (used.open == 0) return false;
   --used.open;
-  const bool is_reached = with == sense::names
-                              ? found.address.has_value()
-                              : found.result == check_result::up || found.status_code.has_value() ||
-                                    found.reason == keyword_missing;
+  const bool is_reached =
+      with == sense::names ? found.address.has_value()
+                           : found.result == check_result::up || found.status_code.has_value() ||
+                                 (found.reason >= keyword_missing && found.reason <= login_refused);
   if (is_reached) {
     ++used.seen;
   } else if (found.result == check_result::down || found.reason == network_unreachable) {

@@ -64,6 +64,9 @@ class sight {
   /// Without anything to compare with: no server of the target's said so, but perhaps our own.
   [[nodiscard]] static bool is_ours_by_default(failure_reason reason);
 
+  /// URLs that the operator knows to be up. Where there are any for a sense, they are looked at in
+  /// place of landmarks. A name stands for the internet.
+  void refer_to(const std::vector<std::string>& urls);
   /// A check ended: a target that it reached is a landmark from now on.
   void note(const checks::check_request& request, const checks::check_outcome& found,
             steady_time now);
@@ -92,7 +95,6 @@ class sight {
  private:
   struct landmark {
     checks::check_request request;
-    std::string host;
     std::optional<ip_address> address;
     bool is_looked_up = false;
     steady_time watched_until;
@@ -116,6 +118,8 @@ class sight {
   [[nodiscard]] const eye& eye_of(sense with) const { return eyes_.at(static_cast<size_t>(with)); }
 
   std::deque<landmark> landmarks_;  ///< The latest first.
+  steady_time noted_at_;
+  std::array<std::vector<checks::check_request>, senses> references_;
   std::array<eye, senses> eyes_;
 };
 

@@ -201,6 +201,10 @@ shard_actor::behavior_type shard_behavior(
       [self](monitor_revised& revised) { self->state.on_revised(revised); },
       [self](const monitor_moved& moved) { self->state.on_moved(moved); },
       [self](const outage_followed& done) { self->state.trackers->on_followed(done); },
+      [self](check_wanted& asked) {
+        const auto found = self->state.monitors.find(asked.number);
+        if (found != self->state.monitors.end()) self->send(found->second, std::move(asked));
+      },
       [self](const monitor_removed& removed) { self->state.remove(removed.number); },
       [self](const stop_shard&) { self->state.stop(); },
   };

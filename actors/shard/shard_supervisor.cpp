@@ -57,6 +57,7 @@ struct supervisor_state {
   void read_everything();
   void on_applied(const events_applied& applied);
   void on_loaded(result<node_assignment>& loaded);
+  void on_asked(const check_wanted& asked) { route(asked.id, UINT64_MAX, asked); }
   void stop();
 
  private:
@@ -279,6 +280,7 @@ shard_supervisor_actor::behavior_type supervisor(
       [self](const state_reset&) { self->state.read_everything(); },
       [self](const events_applied& applied) { self->state.on_applied(applied); },
       [self](const assignment_loaded& loaded) { self->state.on_loaded(*loaded.assignment); },
+      [self](const check_wanted& asked) { self->state.on_asked(asked); },
       [self](const stop_shard&) { self->state.stop(); },
   };
 }

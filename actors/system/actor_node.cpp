@@ -18,8 +18,8 @@ actor_node::actor_node(caf::actor_system& system, const node_options& options,
       options_(options),
       ports_(ports),
       hub_(spawn_event_hub(system)),
-      checker_(
-          spawn_checker(system, *ports.runner, *ports.counters, options.checks_in_flight_max)) {}
+      checker_(spawn_checker(system, *ports.runner, *ports.counters, options.checks_in_flight_max,
+                             options.reference_targets)) {}
 
 void actor_node::start(const page_environment& pages, const node_neighbours& others) {
   for (unsigned i = 0; i < options_.wheels; ++i) {
@@ -30,9 +30,7 @@ void actor_node::start(const page_environment& pages, const node_neighbours& oth
                                           ports_.counters, options_.proposals, others.lease});
   confirmer_ = spawn_confirmer(
       system_, {options_.self, checker_, others.witnesses, others.lease, ports_.counters});
-  if (others.witnesses != nullptr) {
-    witness_ = spawn_witness(system_, checker_, *ports_.counters);
-  }
+  witness_ = spawn_witness(system_, checker_, *ports_.counters);
   auto monitors = std::make_shared<monitor_environment>(
       monitor_environment{options_.self, ports_.wall, ports_.counters, ports_.journal, checker_,
                           proposer_, confirmer_, ports_.on_ending_certificate});

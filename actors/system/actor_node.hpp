@@ -50,6 +50,7 @@ struct node_options {
   size_t checks_in_flight_max = 40'000;
   wheel_options wheel;
   proposal_queue::limits proposals;
+  std::vector<std::string> reference_targets;
 };
 
 /// All actors of one node and the order in which they start and end. Used by one thread.
@@ -64,8 +65,10 @@ class actor_node {
   /// Starts the rest. Monitors run as soon as the hub has had its reset and the source has
   /// answered. Without `pages.pages` there are no status pages.
   void start(const page_environment& pages = {}, const node_neighbours& others = {});
-  /// Answers the other nodes; null before start() and where there are none.
+  /// Checks for other nodes and for trials; null before start().
   [[nodiscard]] const witness_actor& witness() const { return witness_; }
+  /// Likewise.
+  [[nodiscard]] const shard_supervisor_actor& supervisor() const { return supervisor_; }
   /// Tells all to end: no new checks, then the shards and their monitors, which hand their last
   /// heartbeats to the journal, then the others. Does not wait for it.
   void stop();

@@ -12,25 +12,12 @@
 #include "actors/events/event_hub.hpp"
 #include "actors/page/page_builder.hpp"
 #include "actors/system/actor_node.hpp"
+#include "actors/system/node_runner.hpp"
 #include "actors/system/state_loader.hpp"
+#include "actors/system/trial.hpp"
 
 namespace statushive::actors {
 namespace {
-
-class engine_runner final : public check_runner {
- public:
-  void connect(checks::check_engine& engine) { engine_ = &engine; }
-  bool submit(checks::check_request request) override {
-    auto* engine = engine_.load();
-    return engine != nullptr && engine->submit(std::move(request));
-  }
-  void set_policy(const settings& changed) {
-    if (auto* engine = engine_.load()) engine->set_policy(address_policy(changed.allow_targets));
-  }
-
- private:
-  std::atomic<checks::check_engine*> engine_{nullptr};
-};
 
 class database_journal final : public heartbeat_journal {
  public:
@@ -101,13 +88,18 @@ class monitoring::implementation {
 
   cluster::control_listener& listener() { return *listener_; }
   checks::check_engine::sink check_sink() {
-    return [inlet = std::weak_ptr(checks_inlet_)](std::vector<checks::check_outcome> outcomes) {
-      if (const auto checker = inlet.lock())
-        caf::anon_send(*checker, checks_finished{std::move(outcomes)});
-    };
+    return
+        [this, inlet = std::weak_ptr(checks_inlet_)](std::vector<checks::check_outcome> outcomes) {
+          const auto checker = inlet.lock();
+          if (!checker) return;
+          for (auto& one : outcomes) {
+            if (!runner_.may_keep_details()) one.timings.reset();
+          }
+          caf::anon_send(*checker, checks_finished{std::move(outcomes)});
+        };
   }
   void run(const parts& connected) {
-    runner_.connect(connected.engine);
+    runner_.connect({connected.engine, connected.control, connected.key, wall_, check_sink()});
     journal_.connect(connected.database, connected.journal);
     log_.connect(connected.control);
     loader_.connect(connected.control, wall_);
@@ -122,6 +114,7 @@ class monitoring::implementation {
     node_neighbours others;
     if (connected.others) {
       const auto& [lease, questions, members, name_of] = *connected.others;
+      peers_ = &questions;
       others = {&witnesses_.emplace(questions, peer_witnesses::member_source{members, name_of}),
                 &lease};
     }
@@ -132,9 +125,21 @@ class monitoring::implementation {
     if (std::exchange(is_stopped_, true)) return;
     if (witnesses_) witnesses_->serve_with(witness_actor());
     node_->stop();
+    runner_.stop();
     loader_.stop();
     if (builder_) builder_->stop();
     system_.await_all_actors_done();
+  }
+  void try_check(node_id by, const monitor_spec& spec, reply<tried_check> answer) {
+    check_on_trial(by == settings_.self ? nullptr : peers_, by, node_->witness(), spec,
+                   std::move(answer));
+  }
+  void check_now(const monitor& subject, reply<heartbeat> answer) {
+    caf::anon_send(node_->supervisor(),
+                   check_wanted{subject.id, subject.number, std::move(answer)});
+  }
+  result<public_page> view_draft(const status_page& draft) const {
+    return builder_->view_draft(draft);
   }
   const node_counters& counters() const { return counters_; }
   const options& bounds() const { return settings_; }
@@ -160,6 +165,7 @@ class monitoring::implementation {
   static node_options node_options_of(const options& settings) {
     node_options node;
     node.self = settings.self;
+    node.reference_targets = settings.reference_targets;
     node.wheels = settings.wheels;
     node.checks_in_flight_max = settings.checks_in_flight_max;
     node.proposals.open_max = settings.transitions_open_max;
@@ -181,12 +187,13 @@ class monitoring::implementation {
   options settings_;
   const clock& wall_;
   node_counters counters_;
-  engine_runner runner_;
+  node_runner runner_;
   database_journal journal_;
   control_log log_;
   late_loader loader_;
   std::optional<page_builder> builder_;
   std::optional<peer_witnesses> witnesses_;
+  cluster::questions* peers_ = nullptr;
   system_config config_;
   caf::actor_system system_;
   // Handles go before the system.
@@ -211,6 +218,17 @@ void monitoring::run(const parts& connected) {
 }
 void monitoring::stop() {
   implementation_->stop();
+}
+
+void monitoring::try_check(node_id by, const monitor_spec& spec, reply<tried_check> answer) {
+  implementation_->try_check(by, spec, std::move(answer));
+}
+void monitoring::check_now(const monitor& subject, reply<heartbeat> answer) {
+  implementation_->check_now(subject, std::move(answer));
+}
+
+result<public_page> monitoring::view_draft(const status_page& draft) const {
+  return implementation_->view_draft(draft);
 }
 
 void monitoring::show(figure_list& out) const {

@@ -11,8 +11,10 @@
 
 #include "actors/checks/check_engine.hpp"
 #include "actors/gateway/pages/pages_in_use.hpp"
+#include "actors/gateway/vantage_gateway.hpp"
 #include "cluster/control/control_plane.hpp"
 #include "cluster/exchange/questions.hpp"
+#include "cluster/identity/cluster_key.hpp"
 #include "cluster/placement/owner_lease.hpp"
 #include "cluster/placement/placement.hpp"
 #include "cluster/reading/heartbeat_readers.hpp"
@@ -57,6 +59,7 @@ class monitoring {
     std::function<void(const error&)> on_failure;
     /// A check found warnings_due; likewise.
     std::function<void(const monitor_id&, const server_certificate&)> on_ending_certificate = {};
+    std::vector<std::string> reference_targets = {};  ///< Valid URLs, as sight.hpp takes them.
   };
 
   /// What a node of a cluster has of the others. The lease and the questions outlive stop(); the
@@ -87,6 +90,7 @@ class monitoring {
         nullptr;  ///< What pages show. Not null with them.
     /// Nothing on a node that others cannot join.
     std::optional<neighbours> others = {};
+    const cluster::cluster_key* key = nullptr;  ///< Null where no monitor has secrets.
   };
 
   /// Clock and random source outlive the object.
@@ -108,6 +112,11 @@ class monitoring {
   /// dropped, open batches are with the journal_writer, proposals under way are not waited for.
   /// Milliseconds. Idempotent.
   void stop();
+
+  // For node_hooks. Any thread, between run() and stop(); the second needs parts::pages.
+  void try_check(node_id by, const monitor_spec& spec, reply<tried_check> answer);
+  [[nodiscard]] result<public_page> view_draft(const status_page& draft) const;
+  void check_now(const monitor& subject, reply<heartbeat> answer);
 
   /// Adds all figures of the actors. Any thread.
   void show(figure_list& out) const;

@@ -44,6 +44,12 @@ wall_time wall_clock::at(timestamp moment) const {
   return {day, floor<minutes>(local - day), std::move(name)};
 }
 
+timestamp wall_clock::moment_of(std::chrono::local_days day, std::chrono::minutes of_day) const {
+  const auto local = day.time_since_epoch() + of_day;
+  if (zone_ == nullptr) return timestamp(local);
+  return zone_->to_sys(date::local_seconds(local), date::choose::latest);
+}
+
 std::vector<zone_offset> wall_clock::offsets(timestamp moment) const {
   using namespace std::chrono;
   std::vector<zone_offset> all;

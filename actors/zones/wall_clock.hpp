@@ -26,6 +26,8 @@ class wall_clock {
   explicit wall_clock(const std::string& iana_name);
 
   [[nodiscard]] wall_time at(timestamp moment) const;
+  /// The later one where clocks show it twice; where they skip it, when they do.
+  [[nodiscard]] timestamp moment_of(std::chrono::local_days day, std::chrono::minutes of_day) const;
   /// From the beginning of the moment's year, for ten years.
   [[nodiscard]] std::vector<zone_offset> offsets(timestamp moment) const;
 

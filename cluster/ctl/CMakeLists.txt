@@ -7,7 +7,7 @@ statushive_library(
     api_client.cpp arguments.cpp nouns/audit.cpp nouns/backup.cpp byte_size.cpp nouns/cluster.cpp command_line.cpp completion.cpp
     console.cpp nouns/cut_off.cpp nouns/doctor.cpp duration.cpp nouns/event.cpp nouns/event_lines.cpp nouns/field_options.cpp exit_code.cpp help.cpp http_client.cpp nouns/incident.cpp nouns/incident_options.cpp
     json_answer.cpp nouns/key.cpp nouns/login.cpp nouns/member.cpp
-    nouns/monitor.cpp nouns/monitor_history.cpp nouns/notification.cpp nouns/owned.cpp new_file.cpp password_prompt.cpp percent_encoding.cpp question.cpp nouns/resource_names.cpp resource_verbs.cpp
+    nouns/fleet.cpp nouns/monitor.cpp nouns/monitor_history.cpp nouns/notification.cpp nouns/owned.cpp new_file.cpp password_prompt.cpp percent_encoding.cpp question.cpp nouns/resource_names.cpp resource_verbs.cpp
     nouns/settings.cpp nouns/shard.cpp nouns/status_page.cpp nouns/storage.cpp table.cpp token_store.cpp nouns/user.cpp
   APART nouns/cluster.cpp help.cpp nouns/incident.cpp nouns/key.cpp nouns/member.cpp nouns/monitor.cpp nouns/owned.cpp nouns/settings.cpp nouns/shard.cpp nouns/status_page.cpp nouns/user.cpp
   PUBLIC proto_model

@@ -26,8 +26,10 @@ enum class question : uint8_t {
   digests = 9,        ///< Of a shard's closed days.
   hand_over = 10,     ///< To the leader: I am about to stop, give my shards to others. Urgent.
   cluster_view = 12,  ///< To the leader: how it sees its members, for administrators.
+  load = 13,          ///< How busy are you?
+  check_now = 14,     ///< To a monitor's owner. Answer: its heartbeat.
 };
-inline constexpr size_t questions_end = 13;
+inline constexpr size_t questions_end = 15;
 /// Travels before everything else; such questions and answers are short.
 [[nodiscard]] constexpr bool is_urgent(question about) {
   return about == question::lease || about == question::hand_over;

@@ -36,8 +36,8 @@ class heartbeat_readers::collection : public std::enable_shared_from_this<collec
   };
   using searches = std::unordered_map<monitor_number, search>;
 
-  collection(questions& peers, std::vector<latest> found, collected done)
-      : peers_(peers), found_(std::move(found)), done_(std::move(done)) {}
+  collection(questions& peers, uint32_t earlier, std::vector<latest> found, collected done)
+      : peers_(peers), earlier_(earlier), found_(std::move(found)), done_(std::move(done)) {}
 
   void run(searches wanted) {
     ask(std::move(wanted));
@@ -46,6 +46,8 @@ class heartbeat_readers::collection : public std::enable_shared_from_this<collec
 
  private:
   void ask(searches wanted) {
+    const auto part_max =
+        std::min<size_t>(monitors_per_question_max, heartbeats_per_answer_max / (earlier_ + 1));
     std::map<node_id, std::vector<searches>> parts;
     for (auto& [monitor, one] : wanted) {
       if (one.holders.empty()) {
@@ -55,7 +57,7 @@ class heartbeat_readers::collection : public std::enable_shared_from_this<collec
       }
       auto& of = parts[one.holders.back()];
       one.holders.pop_back();
-      if (of.empty() || of.back().size() == monitors_per_question_max) of.emplace_back();
+      if (of.empty() || of.back().size() == part_max) of.emplace_back();
       of.back().emplace(monitor, std::move(one));
     }
     for (auto& [holder, some] : parts) {
@@ -72,21 +74,23 @@ class heartbeat_readers::collection : public std::enable_shared_from_this<collec
       const std::lock_guard lock(mutex_);
       ++open_;
     }
-    peers_.ask(holder, question::standings, encode_latest_question(numbers), patience,
-               [self = shared_from_this(),
-                part = std::move(part)](const result<std::string>& answer) mutable {
-                 self->take(std::move(part), answer);
-               });
+    peers_.ask(
+        holder, question::standings, encode_latest_question({numbers, earlier_}), patience,
+        [self = shared_from_this(), part = std::move(part)](
+            const result<std::string>& answer) mutable { self->take(std::move(part), answer); });
   }
 
   void take(searches part, const result<std::string>& answer) {
     auto beats =
         answer ? decode_heartbeats(*answer) : result<std::vector<heartbeat>>(answer.failure());
     if (beats) {
+      std::ranges::sort(*beats, std::greater(), &heartbeat::slot);
       const std::lock_guard lock(mutex_);
       for (auto& beat : *beats) {
         const auto found = part.find(beat.monitor);
-        if (found != part.end()) found_[found->second.place].beat = std::move(beat);
+        if (found == part.end()) continue;
+        auto& of = found_[found->second.place];
+        (of.beat ? of.earlier.emplace_back() : of.beat.emplace()) = std::move(beat);
       }
     } else {
       ask(std::move(part));
@@ -103,6 +107,7 @@ class heartbeat_readers::collection : public std::enable_shared_from_this<collec
   }
 
   questions& peers_;
+  const uint32_t earlier_;
   std::mutex mutex_;
   std::vector<latest> found_;
   size_t open_ = 1;  ///< Questions, and the beginning.
@@ -121,10 +126,19 @@ result<heartbeat_readers::reader> heartbeat_readers::of(const monitor_id& monito
 }
 
 void heartbeat_readers::latest_of(const std::vector<monitor>& monitors, collected done) const {
+  std::vector<const monitor*> each;
+  each.reserve(monitors.size());
+  for (const auto& one : monitors)
+    each.push_back(&one);
+  latest_of(each, 0, std::move(done));
+}
+
+void heartbeat_readers::latest_of(const std::vector<const monitor*>& monitors, uint32_t earlier,
+                                  collected done) const {
   std::vector<latest> found(monitors.size());
   collection::searches elsewhere;
   for (size_t i = 0; i < monitors.size(); ++i) {
-    const auto& one = monitors[i];
+    const auto& one = *monitors[i];
     if (parts_.peers != nullptr) {
       const auto row = parts_.shards->shard_of_monitor(one.id);
       auto holders = row ? holders_of(*row) : std::vector<node_id>();
@@ -135,9 +149,10 @@ void heartbeat_readers::latest_of(const std::vector<monitor>& monitors, collecte
       }
     }
     found[i].beat = parts_.here.latest(one.number);
+    if (found[i].beat) found[i].earlier = heartbeats_before(parts_.here, *found[i].beat, earlier);
   }
   if (elsewhere.empty()) return done(std::move(found));
-  std::make_shared<collection>(*parts_.peers, std::move(found), std::move(done))
+  std::make_shared<collection>(*parts_.peers, earlier, std::move(found), std::move(done))
       ->run(std::move(elsewhere));
 }
 

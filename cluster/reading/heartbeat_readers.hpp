@@ -42,12 +42,16 @@ class heartbeat_readers {
   struct latest {
     std::optional<heartbeat> beat;
     bool is_away = false;  ///< None of the nodes that know did answer.
+    std::vector<heartbeat> earlier = {};  ///< Where they were asked for: newest first.
   };
   using collected = std::function<void(std::vector<latest>)>;
   /// Of each monitor, in their order. An owner is asked once for all of them, and where it does not
   /// answer, a replica that is in sync. `done` is called within the call or later, once, on any
   /// thread: must only hand over. REQUIRES: no monitor is there twice
   void latest_of(const std::vector<monitor>& monitors, collected done) const;
+  /// The same with up to `earlier` heartbeats before each, which may be read from the disk.
+  void latest_of(const std::vector<const monitor*>& monitors, uint32_t earlier,
+                 collected done) const;
 
  private:
   class collection;

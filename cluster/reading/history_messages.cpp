@@ -93,8 +93,11 @@ result<history_answer> series(const heartbeat_history& from, const history_quest
   if (!read) return read.failure();
   history_answer found;
   for (const auto& point : *read) {
+    if (point.timings) found.timings[found.starts.size()] = *point.timings;
     found.starts.push_back(point.from);
     found.rollups.push_back(point.counts);
+    for (const auto ms : point.percentiles.value_or(storage::response_sketch::usual_percentiles{}))
+      found.percentiles.push_back(ms);
   }
   return found;
 }
@@ -153,6 +156,9 @@ std::string encode(const history_answer& found) {
   message.set_first_range(static_cast<uint32_t>(found.responses.first_range()));
   for (const auto count : found.responses.counts())
     message.add_range_counts(count);
+  message.mutable_percentiles()->Add(found.percentiles.begin(), found.percentiles.end());
+  for (const auto& [at, timings] : found.timings)
+    (*message.mutable_timings())[static_cast<uint32_t>(at)] = statushive::encode(timings);
   return message.SerializeAsString();
 }
 
@@ -171,30 +177,46 @@ result<history_answer> decode_history_answer(std::string_view bytes) {
     found.rollups.push_back(from_pb(one));
   for (const auto start : message->from_ms())
     found.starts.push_back(from_ms(start));
+  if (message->percentiles_size() == 3 * message->from_ms_size())
+    found.percentiles.assign(message->percentiles().begin(), message->percentiles().end());
+  for (const auto& [at, encoded] : message->timings()) {
+    const auto timings = decode<check_timings>(encoded);
+    if (!timings) return timings.failure();
+    found.timings[at] = *timings;
+  }
   found.responses = storage::response_sketch(
       message->first_range(),
       std::vector<uint64_t>(message->range_counts().begin(), message->range_counts().end()));
   return found;
 }
 
-std::string encode_latest_question(const std::vector<monitor_number>& monitors) {
+std::vector<heartbeat> heartbeats_before(const heartbeat_history& from, const heartbeat& latest,
+                                         uint32_t count) {
+  if (count == 0) return {};
+  auto found = from.newest({latest.monitor, latest.slot, {.to = latest.slot}, false}, count);
+  return found ? *std::move(found) : std::vector<heartbeat>();
+}
+
+std::string encode_latest_question(const latest_question& asked) {
   pb::LatestQuestion message;
-  for (const auto monitor : monitors)
+  message.set_earlier(asked.earlier);
+  for (const auto monitor : asked.monitors)
     message.add_monitor_numbers(monitor.value());
   return message.SerializeAsString();
 }
 
-result<std::vector<monitor_number>> decode_latest_question(std::string_view bytes) {
+result<latest_question> decode_latest_question(std::string_view bytes) {
   const auto message = parse<pb::LatestQuestion>(bytes, "question about monitors");
   if (!message) return message.failure();
   const auto& numbers = message->monitor_numbers();
-  if (static_cast<size_t>(numbers.size()) > monitors_per_question_max) {
+  const auto count = static_cast<size_t>(numbers.size());
+  if (count > monitors_per_question_max || count * message->earlier() > heartbeats_per_answer_max) {
     return corrupt("question about monitors");
   }
   std::vector<monitor_number> monitors;
   for (const auto number : numbers)
     monitors.emplace_back(number);
-  return monitors;
+  return latest_question{std::move(monitors), message->earlier()};
 }
 
 result<history_answer> answer(const heartbeat_history& from, const history_question& asked) {
@@ -246,11 +268,15 @@ result<std::string> answer_history_question(const heartbeat_history& from, std::
 }
 
 result<std::string> answer_latest_question(const heartbeat_history& from, std::string_view asked) {
-  const auto monitors = decode_latest_question(asked);
-  if (!monitors) return monitors.failure();
+  const auto question = decode_latest_question(asked);
+  if (!question) return question.failure();
   std::vector<heartbeat> beats;
-  for (const auto monitor : *monitors) {
-    if (auto latest = from.latest(monitor)) beats.push_back(*std::move(latest));
+  for (const auto monitor : question->monitors) {
+    const auto latest = from.latest(monitor);
+    if (!latest) continue;
+    beats.push_back(*latest);
+    std::ranges::move(heartbeats_before(from, *latest, question->earlier),
+                      std::back_inserter(beats));
   }
   return encode_heartbeats(beats);
 }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -33,6 +34,8 @@ struct history_answer {
   std::vector<storage::rollup> rollups;
   std::vector<timestamp> starts;
   storage::response_sketch responses;
+  std::vector<uint32_t> percentiles = {};  ///< Three for each start, or none at all.
+  std::map<size_t, check_timings> timings = {};  ///< By the places of the starts.
 };
 
 /// What one answer holds: it must fit a message between nodes.
@@ -45,8 +48,18 @@ inline constexpr size_t monitors_per_question_max = 1000;
 [[nodiscard]] result<history_question> decode_history_question(std::string_view bytes);
 [[nodiscard]] result<history_answer> decode_history_answer(std::string_view bytes);
 
-[[nodiscard]] std::string encode_latest_question(const std::vector<monitor_number>& monitors);
-[[nodiscard]] result<std::vector<monitor_number>> decode_latest_question(std::string_view bytes);
+struct latest_question {
+  std::vector<monitor_number> monitors;
+  uint32_t earlier =
+      0;  ///< Heartbeats before the latest; for all of them at most heartbeats_per_answer_max.
+  friend bool operator==(const latest_question&, const latest_question&) = default;
+};
+/// Up to so many with a result before that one, newest first; none where they cannot be read.
+[[nodiscard]] std::vector<heartbeat> heartbeats_before(const storage::heartbeat_history& from,
+                                                       const heartbeat& latest, uint32_t count);
+
+[[nodiscard]] std::string encode_latest_question(const latest_question& asked);
+[[nodiscard]] result<latest_question> decode_latest_question(std::string_view bytes);
 /// The answer to it: heartbeats as a journal entry holds them; nothing for none.
 [[nodiscard]] std::string encode_heartbeats(const std::vector<heartbeat>& beats);
 [[nodiscard]] result<std::vector<heartbeat>> decode_heartbeats(std::string_view bytes);

@@ -74,7 +74,7 @@ std::optional<timestamp> remote_history::last_slot(monitor_number monitor) const
 }
 
 std::optional<heartbeat> remote_history::latest(monitor_number monitor) const {
-  const auto bytes = ask(cluster::question::standings, encode_latest_question({monitor}));
+  const auto bytes = ask(cluster::question::standings, encode_latest_question({{monitor}}));
   if (!bytes) return {};
   auto beats = decode_heartbeats(*bytes);
   if (!beats || beats->empty()) return {};
@@ -150,8 +150,12 @@ result<std::vector<storage::series_point>> remote_history::series(const question
   const auto found = ask(call);
   if (!found) return found.failure();
   std::vector<storage::series_point> points;
-  for (size_t i = 0; i < found->starts.size(); ++i)
+  for (size_t i = 0; i < found->starts.size(); ++i) {
     points.push_back({found->starts[i], found->rollups[i]});
+    if (found->timings.contains(i)) points.back().timings = found->timings.at(i);
+    if (found->percentiles.empty() || !found->rollups[i].average_response_ms()) continue;
+    std::copy_n(&found->percentiles[3 * i], 3, points.back().percentiles.emplace().begin());
+  }
   return points;
 }
 

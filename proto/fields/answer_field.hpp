@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "proto/fields/resource.hpp"
+#include "proto/vocabulary/enum_names.hpp"
 
 namespace statushive {
 
@@ -16,6 +17,40 @@ namespace statushive {
 template <auto Of>
 [[nodiscard]] std::vector<field> shown_by() {
   return Of().shown_fields();
+}
+
+/// A value as answers have it. Where it may be null, it is when it is missing, an empty text or an
+/// enum's zero.
+template <class T>
+void show_plain(json_writer& to, const T& value, bool is_nullable) {
+  if constexpr (std::is_enum_v<T>) {
+    value == T{} && is_nullable ? to.null() : to.value(name_of(value));
+  } else if constexpr (std::is_convertible_v<T, std::string_view>) {
+    value.empty() && is_nullable ? to.null() : to.value(value);
+  } else if constexpr (requires { value.has_value(); }) {
+    value ? show_plain(to, *value, false) : to.null();
+  } else if constexpr (requires { value.count(); }) {
+    to.value(value.count());
+  } else if constexpr (requires { value.begin(); }) {
+    to.open_array();
+    for (const auto& one : value)
+      show_plain(to, one, false);
+    to.close_array();
+  } else {
+    to.value(value);
+  }
+}
+
+/// A text, number, duration, time, id or enum, or a list of them: `"name": "Shop"`.
+template <class Answer, auto Part, class Taken = nothing>
+[[nodiscard]] constexpr resource_field<Answer, Taken> plain_field(const field& about) {
+  if (about.is_nullable)
+    return {about, [](json_writer& to, const Answer& from) {
+              show_plain(to, std::invoke(Part, from), true);
+            }};
+  return {about, [](json_writer& to, const Answer& from) {
+            show_plain(to, std::invoke(Part, from), false);
+          }};
 }
 
 /// One object: `"monitor": {...}`.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <limits>
 #include <optional>
+#include <set>
 
 #include "proto/fields/meant.hpp"
 #include "proto/vocabulary/text.hpp"
@@ -99,6 +100,7 @@ result<json_value> check_elements(const input_kind& input, const field& list, st
   const auto about = element_of(list);
   const auto members = about.members == nullptr ? std::vector<field>() : about.members();
   json_value::array elements;
+  std::set<std::string> seen;
   for (size_t i = 0; i < given.size(); ++i) {
     const auto at = std::string(path) + '[' + std::to_string(i) + ']';
     if (!members.empty() && given[i].members() != nullptr) {
@@ -110,8 +112,7 @@ result<json_value> check_elements(const input_kind& input, const field& list, st
     }
     auto value = accepted(about, given[i]);
     if (!value) return unacceptable(input, about, at, given_value(about, given[i]));
-    const auto is_same = [&](const json_value& other) { return *other.text() == *value->text(); };
-    if (is_set(list) && std::ranges::any_of(elements, is_same)) {
+    if (is_set(list) && !seen.insert(*value->text()).second) {
       return refusal(input.invalid, at,
                      at + ' ' + given_value(about, given[i]) + " again, allowed is each once");
     }

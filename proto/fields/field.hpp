@@ -54,10 +54,12 @@ struct field {
   field_use use = field_use::read_only;
   bool is_nullable = false;  ///< May be null, in answers and (unless read-only) in bodies.
   bool is_secret = false;    ///< Its value is never repeated in messages.
+  bool is_sparse = false;    ///< Of a row: answers leave it out while it has its default.
   int64_t low = 0;  ///< Range of an integer, of a text's characters, or of a list's elements.
   int64_t high = 0;
   std::span<const std::string_view> choices = {};  ///< Of a choice, or a list of choices.
-  field_type element = field_type::text;           ///< Of a list.
+  field_type element = field_type::text;  ///< Of a list; `list`: lists of texts, only shown.
+  bool has_nulls = false;                 ///< Among the elements of a list that is only shown.
   /// Range of the characters of a list's texts; 0: any number.
   int64_t element_low = 0;
   int64_t element_high = 0;
@@ -69,6 +71,9 @@ struct field {
   /// A value for the documents, as JSON; may be empty where type, range or fallback suggest one.
   std::string_view example = {};
 };
+
+/// What answers have in place of a secret text. In a change it leaves that as it is.
+inline constexpr std::string_view hidden_secret = "********";
 
 /// The values that a field takes, as error messages and documents say it: "a whole number from 1 to
 /// 100".

@@ -394,6 +394,7 @@ uint32_t level_needed_by(const member_type& type, const void* member) {
 }
 
 result<void> check_text(const row& row, std::string_view text) {
+  if (row.about.is_secret) return {};  // Sealed by now.
   if (text.empty() && (row.about.low == 0 || row.about.is_nullable)) return {};
   const auto most = static_cast<size_t>(row.about.high);
   const std::string name(row.about.name);

@@ -101,7 +101,13 @@ void take_value(const member_type& type, void* member, const json_value& value) 
 void show_members(json_writer& to, const record& about, const void* value) {
   for (const auto& row : about.rows()) {
     if (row.about.name.empty()) continue;
+    if (row.about.is_sparse && row.where.type->is_equal(row.in(value), row.in(about.usual())))
+      continue;
     to.key(row.about.name);
+    if (row.about.is_secret && row.about.type == field_type::text) {
+      to.value(hidden_secret);
+      continue;
+    }
     show_value(to, *row.where.type, row.in(value), row.about.is_nullable);
   }
 }

@@ -21,10 +21,13 @@ translation words_for(failure_reason reason) {
     case dns_failed: return {"its name does not resolve", "son nom ne se résout pas"};
     case connect_refused:
     case connect_failed: return {"it refuses connections", "il refuse les connexions"};
+    case proxy_failed:
+    case packet_loss:
     case host_unreachable:
     case connect_timeout: return {"it cannot be reached", "il est injoignable"};
     case tls_expired:
     case tls_chain_expired: return {"its certificate has expired", "son certificat a expiré"};
+    case tls_expires_soon: return {"its certificate expires soon", "son certificat expire bientôt"};
     case tls_timeout:
     case tls_not_yet_valid:
     case tls_self_signed:
@@ -39,6 +42,7 @@ translation words_for(failure_reason reason) {
     case tls_client_cert_required:
       return {"no secure connection can be made to it",
               "aucune connexion sécurisée n’est possible"};
+    case slow_response:
     case response_timeout:
     case body_timeout: return {"it does not answer in time", "il ne répond pas à temps"};
     case connection_reset:
@@ -50,11 +54,20 @@ translation words_for(failure_reason reason) {
     case body_too_large:
     case too_many_redirects:
     case redirect_blocked:
+    case dns_mismatch:
+    case wrong_protocol:
+    case json_mismatch:
+    case keyword_found:
     case keyword_missing:
       return {"its answer is not the expected one", "sa réponse n’est pas celle attendue"};
+    case push_late: return {"it has not reported in time", "il n’a pas donné signe de vie à temps"};
+    case push_failed: return {"it has reported a failure", "il a signalé un échec"};
+    case service_error:
+    case login_refused:
     case http_status: return {"it answers with an error", "il répond par une erreur"};
     case none:
     case network_unreachable:
+    case push_awaited:
     case cancelled:
     case overloaded:
     case internal: return {"its checks fail", "ses vérifications échouent"};

@@ -23,6 +23,13 @@ constexpr row record_transition_rows[] = {
 /// The level with which clusters of several nodes came.
 constexpr uint32_t several_nodes = 2;
 constexpr uint32_t notifications = 5;
+constexpr uint32_t merging = 6;
+
+size_t monitors_of_incident(const command_body& body) {
+  if (const auto* made = std::get_if<create_incident>(&body)) return made->spec.monitors.size();
+  const auto* change = std::get_if<update_incident>(&body);
+  return change != nullptr && change->patch.monitors ? change->patch.monitors->size() : 0;
+}
 
 /// Numbers are stored; never change one.
 constexpr auto bodies = in_order({
@@ -79,7 +86,18 @@ constexpr auto bodies = in_order({
     alternative_of<command_body, acknowledge_alert>(63, "acknowledge_alert", notifications),
     alternative_of<command_body, report_trouble>(64, "report_trouble", notifications),
     alternative_of<command_body, change_subscription>(65, "change_subscription", notifications),
+    alternative_of<command_body, merge_incidents>(66, "merge_incidents", merging),
+    alternative_of<command_body, record_push>(67, "record_push", all_checks_level),
 });
+
+/// A value that is younger than its row.
+bool has_later_choice(const command_body& body) {
+  if (const auto* made = std::get_if<create_monitor>(&body))
+    return made->spec.type > monitor_type::tcp || made->spec.method > http_method::post;
+  const auto* change = std::get_if<update_monitor>(&body);
+  const auto* method = change != nullptr ? change->patch.find(&monitor_spec::method) : nullptr;
+  return method != nullptr && *method > http_method::post;
+}
 
 }  // namespace
 
@@ -134,6 +152,9 @@ const record& create_incident::rows() {
 const record& update_incident::rows() {
   return record::numbered<"update incident", &update_incident::id, &update_incident::patch>();
 }
+const record& merge_incidents::rows() {
+  return record::numbered<"merge incidents", &merge_incidents::id, &merge_incidents::others>();
+}
 const record& add_incident_update::rows() {
   return record::numbered<"add incident update", &add_incident_update::id,
                           &add_incident_update::incident, &add_incident_update::status,
@@ -174,7 +195,9 @@ std::string_view name_of(const command_body& body) {
 
 uint32_t required_feature_level(const command_body& body) {
   const auto& there = bodies[body.index()];
-  return std::max(there.since_level, detail::level_needed(there.rows(), there.in(&body)));
+  return std::max({there.since_level, detail::level_needed(there.rows(), there.in(&body)),
+                   monitors_of_incident(body) > incident_monitors_of_older_max ? merging : 1,
+                   has_later_choice(body) ? all_checks_level : 1});
 }
 
 bool is_idempotency_key(std::string_view text) {

@@ -8,6 +8,7 @@
 
 #include "proto/model/account.hpp"
 #include "proto/model/api_key.hpp"
+#include "proto/model/checks/push.hpp"
 #include "proto/model/cluster_command.hpp"
 #include "proto/model/incident.hpp"
 #include "proto/model/incident_template.hpp"
@@ -27,8 +28,9 @@ inline constexpr size_t command_bytes_max = 256 * 1024;
 /// What this build can read and write. Commands carry the level that they need; none is proposed
 /// before the cluster has reached it, which it does when all members support it. 2: clusters of
 /// several nodes. 3: tags of monitors. 4: tcp monitors, accepted statuses, status pages in frames,
-/// day roll-ups with times. 5: notifications, `recover_after`.
-inline constexpr uint32_t feature_level = 5;
+/// day roll-ups with times. 5: notifications, `recover_after`. 6: merged incidents. 7:
+/// all_checks_level.
+inline constexpr uint32_t feature_level = 7;
 
 /// Who asks for a change: either a user, perhaps through one of their API keys, or a node.
 struct principal {
@@ -167,6 +169,14 @@ struct update_incident {
 /// With its updates.
 using delete_incident = delete_owned<incident_spec>;
 
+/// The others go into the one.
+struct merge_incidents {
+  incident_id id;
+  std::vector<incident_id> others;
+  static const record& rows();
+  friend bool operator==(const merge_incidents&, const merge_incidents&) = default;
+};
+
 /// Moves the incident to the status. The answer is an incident_report with this update.
 struct add_incident_update {
   incident_update_id id;
@@ -205,19 +215,18 @@ using create_notification_rule = create_owned<notification_rule_spec>;
 using update_notification_rule = update_owned<notification_rule_spec>;
 using delete_notification_rule = delete_owned<notification_rule_spec>;
 
-using command_variant =
-    std::variant<bootstrap_cluster, announce_member, change_settings, open_session, refresh_session,
-                 create_monitor, update_monitor, delete_monitor, record_transition, end_sessions,
-                 create_user, update_user, delete_user, change_password, create_api_key,
-                 delete_api_key, update_settings, sweep_account, create_incident, update_incident,
-                 delete_incident, add_incident_update, follow_transition, create_incident_template,
-                 update_incident_template, delete_incident_template, create_status_page,
-                 update_status_page, delete_status_page, install_authority, create_join_token,
-                 admit_member, update_member, remove_member, assign_shards, raise_feature_level,
-                 create_channel, update_channel, delete_channel, create_notification_rule,
-                 update_notification_rule, delete_notification_rule, test_channel,
-                 retry_notification, claim_notifications, record_deliveries, review_alerts,
-                 acknowledge_alert, report_trouble, change_subscription>;
+using command_variant = std::variant<
+    bootstrap_cluster, announce_member, change_settings, open_session, refresh_session,
+    create_monitor, update_monitor, delete_monitor, record_transition, end_sessions, create_user,
+    update_user, delete_user, change_password, create_api_key, delete_api_key, update_settings,
+    sweep_account, create_incident, update_incident, delete_incident, add_incident_update,
+    follow_transition, create_incident_template, update_incident_template, delete_incident_template,
+    create_status_page, update_status_page, delete_status_page, install_authority,
+    create_join_token, admit_member, update_member, remove_member, assign_shards,
+    raise_feature_level, create_channel, update_channel, delete_channel, create_notification_rule,
+    update_notification_rule, delete_notification_rule, test_channel, retry_notification,
+    claim_notifications, record_deliveries, review_alerts, acknowledge_alert, report_trouble,
+    change_subscription, merge_incidents, record_push>;
 struct command_body : command_variant {
   using command_variant::variant;
   // Made once, in the source: there are many alternatives, and whoever copies a command would make

@@ -5,7 +5,8 @@ const record& heartbeat::rows() {
   return record::numbered<"heartbeat", &heartbeat::monitor, &heartbeat::slot,
                           &heartbeat::start_delay, &heartbeat::attempt, &heartbeat::result,
                           &heartbeat::reason, &heartbeat::response_time, &heartbeat::status_code,
-                          &heartbeat::node, &heartbeat::message>();
+                          &heartbeat::node, &heartbeat::message, &heartbeat::timings,
+                          &heartbeat::certificate>();
 }
 
 bool is_own_trouble(failure_reason reason) {
@@ -14,7 +15,7 @@ bool is_own_trouble(failure_reason reason) {
   // that is gone shows as a host that cannot be reached, or as silence. An address that our own
   // rules forbid says nothing about what is there.
   return reason == network_unreachable || reason == blocked_address || reason == cancelled ||
-         reason == overloaded || reason == internal;
+         reason == overloaded || reason == internal || reason == push_awaited;
 }
 
 }  // namespace statushive

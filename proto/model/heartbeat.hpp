@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "proto/fields/record.hpp"
+#include "proto/model/checks/check_details.hpp"
 #include "proto/vocabulary/ids.hpp"
 #include "proto/vocabulary/time.hpp"
 
@@ -33,11 +34,14 @@ enum class failure_reason : uint8_t {
   dns_refused = 13,
   dns_timeout = 14,
   dns_failed = 15,
+  dns_mismatch = 16,
   connect_refused = 20,
   network_unreachable = 21,  ///< No route from here, to the target or to any DNS server: no_data.
   host_unreachable = 22,
   connect_timeout = 23,
   connect_failed = 24,
+  proxy_failed = 25,
+  packet_loss = 26,
   tls_timeout = 30,
   tls_expired = 31,
   tls_chain_expired = 32,
@@ -52,6 +56,7 @@ enum class failure_reason : uint8_t {
   tls_version = 41,
   tls_handshake = 42,
   tls_client_cert_required = 43,
+  tls_expires_soon = 44,
   response_timeout = 50,
   body_timeout = 51,
   connection_reset = 52,
@@ -65,9 +70,18 @@ enum class failure_reason : uint8_t {
   redirect_blocked = 60,
   http_status = 61,
   keyword_missing = 62,
+  keyword_found = 63,
+  json_mismatch = 64,
+  slow_response = 65,
+  wrong_protocol = 66,
+  service_error = 67,
+  login_refused = 68,
+  push_late = 70,
+  push_failed = 71,
   cancelled = 80,   ///< The node stopped or the monitor changed while the check ran.
   overloaded = 81,  ///< The check engine had no room: no_data, not the target's fault.
   internal = 82,    ///< Our own failure: no_data.
+  push_awaited = 83,
 };
 
 template <>
@@ -88,11 +102,14 @@ inline constexpr auto names_of_enum<failure_reason> = names_table<failure_reason
     {failure_reason::dns_refused, "dns_refused"},
     {failure_reason::dns_timeout, "dns_timeout"},
     {failure_reason::dns_failed, "dns_failed"},
+    {failure_reason::dns_mismatch, "dns_mismatch"},
     {failure_reason::connect_refused, "connect_refused"},
     {failure_reason::network_unreachable, "network_unreachable"},
     {failure_reason::host_unreachable, "host_unreachable"},
     {failure_reason::connect_timeout, "connect_timeout"},
     {failure_reason::connect_failed, "connect_failed"},
+    {failure_reason::proxy_failed, "proxy_failed"},
+    {failure_reason::packet_loss, "packet_loss"},
     {failure_reason::tls_timeout, "tls_timeout"},
     {failure_reason::tls_expired, "tls_expired"},
     {failure_reason::tls_chain_expired, "tls_chain_expired"},
@@ -107,6 +124,7 @@ inline constexpr auto names_of_enum<failure_reason> = names_table<failure_reason
     {failure_reason::tls_version, "tls_version"},
     {failure_reason::tls_handshake, "tls_handshake"},
     {failure_reason::tls_client_cert_required, "tls_client_cert_required"},
+    {failure_reason::tls_expires_soon, "tls_expires_soon"},
     {failure_reason::response_timeout, "response_timeout"},
     {failure_reason::body_timeout, "body_timeout"},
     {failure_reason::connection_reset, "connection_reset"},
@@ -120,9 +138,18 @@ inline constexpr auto names_of_enum<failure_reason> = names_table<failure_reason
     {failure_reason::redirect_blocked, "redirect_blocked"},
     {failure_reason::http_status, "http_status"},
     {failure_reason::keyword_missing, "keyword_missing"},
+    {failure_reason::keyword_found, "keyword_found"},
+    {failure_reason::json_mismatch, "json_mismatch"},
+    {failure_reason::slow_response, "slow_response"},
+    {failure_reason::wrong_protocol, "wrong_protocol"},
+    {failure_reason::service_error, "service_error"},
+    {failure_reason::login_refused, "login_refused"},
+    {failure_reason::push_late, "push_late"},
+    {failure_reason::push_failed, "push_failed"},
     {failure_reason::cancelled, "cancelled"},
     {failure_reason::overloaded, "overloaded"},
     {failure_reason::internal, "internal"},
+    {failure_reason::push_awaited, "push_awaited"},
 });
 
 /// Reasons that are our own trouble; a check that ends with one is no_data, never down.
@@ -144,6 +171,8 @@ struct heartbeat {
   std::optional<uint16_t> status_code;  ///< Of the HTTP answer, where there was one.
   node_id node;                         ///< Which node checked.
   std::string message;                  ///< One sentence about the failure; empty when up.
+  std::optional<check_timings> timings = {};
+  std::optional<certificate_facts> certificate = {};
 
   [[nodiscard]] timestamp checked_at() const { return slot + start_delay; }
 

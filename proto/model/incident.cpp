@@ -23,7 +23,8 @@ const record& incident::rows() {
   return record::numbered<"incident", &incident::id, &incident::account, &incident::spec,
                           &incident::status, &incident::source, &incident::acknowledged,
                           &incident::created_at, &incident::started_at, &incident::updated_at,
-                          &incident::resolved_at, &incident::updates, &incident::revision>();
+                          &incident::resolved_at, &incident::updates, &incident::revision,
+                          &incident::is_merged>();
 }
 const record& incident_update::rows() {
   return record::numbered<"incident update", &incident_update::id, &incident_update::incident,

@@ -37,7 +37,9 @@ inline constexpr auto names_of_enum<incident_source> = names_table<incident_sour
 inline constexpr size_t incident_title_characters_max = 300;
 inline constexpr size_t incident_message_characters_max = 10'000;
 inline constexpr size_t postmortem_characters_max = 50'000;
-inline constexpr size_t incident_monitors_max = 200;
+inline constexpr size_t incident_monitors_max = 1000;
+/// Below feature level 6.
+inline constexpr size_t incident_monitors_of_older_max = 200;
 /// Further updates are refused; the ones that monitors write then replace the latest of theirs.
 inline constexpr uint32_t updates_per_incident_max = 1000;
 /// One more takes the place of the oldest resolved one; where none is resolved, it is refused.
@@ -101,6 +103,8 @@ struct incident {
   std::optional<timestamp> resolved_at;  ///< Present exactly while the status is resolved.
   uint32_t updates = 0;                  ///< How many it has.
   uint64_t revision = 0;                 ///< Log index of the last change.
+  /// Others went into it: while it is open it stands for the outages of all its monitors.
+  bool is_merged = false;
 
   static const record& rows();
   friend bool operator==(const incident&, const incident&) = default;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "proto/model/checks/accepted_statuses.hpp"
+#include "proto/model/checks/check_rows.hpp"
 #include "proto/model/checks/check_types.hpp"
 
 namespace statushive {
@@ -11,7 +12,7 @@ namespace {
 using enum field_use;
 using spec = monitor_spec;
 
-constexpr row spec_rows[] = {
+constexpr row common_rows[] = {
     {1,
      at<&spec::name>,
      {.name = "name",
@@ -25,9 +26,9 @@ constexpr row spec_rows[] = {
      {.name = "type",
       .use = optional,
       .fallback = "\"http\"",
-      .meaning = {"What kind of check it is; fixed, and implied by `tcp://`.",
-                  "Le genre de vérification que fait le moniteur, pour toujours ; une adresse "
-                  "`tcp://` l'implique."}},
+      .meaning = {"What kind of check it is; fixed, and implied by the scheme of `url`.",
+                  "Le genre de vérification que fait le moniteur, pour toujours ; le schéma de "
+                  "`url` l'implique."}},
      {.since_level = 4}},
     {3,
      at<&spec::url>,
@@ -36,10 +37,11 @@ constexpr row spec_rows[] = {
       .use = required,
       .low = 1,
       .high = url_characters_max,
-      .meaning = {"The http or https address that is checked, or `tcp://HOST:PORT`; it must be "
-                  "public, unless the operator allows its range.",
-                  "L'adresse http ou https à vérifier, ou `tcp://HOST:PORT` ; elle doit être "
-                  "publique, sauf si l'exploitant autorise sa plage."},
+      .meaning =
+          {"What is checked, such as `https://HOST/PATH` or `tcp://HOST:PORT`; it must be "
+           "public, unless the operator allows its range.",
+           "L'adresse à vérifier, comme `https://HOST/PATH` ou `tcp://HOST:PORT` ; elle doit être "
+           "publique, sauf si l'exploitant autorise sa plage."},
       .example = "\"https://example.com\""}},
     {4,
      at<&spec::method>,
@@ -99,7 +101,9 @@ constexpr row spec_rows[] = {
       .is_nullable = true,
       .high = exchange_characters_max,
       .fallback = "null",
-      .meaning = {"What a tcp check must receive.", "Ce qu'une vérification tcp doit recevoir."},
+      .meaning =
+          {"What a tcp check must receive, or a record that a dns check must find.",
+           "Ce qu'une vérification tcp doit recevoir, ou un enregistrement que dns doit trouver."},
       .example = "null"},
      {.since_level = 4}},
     {18,
@@ -187,6 +191,12 @@ constexpr row spec_rows[] = {
                   "Si le moniteur est vérifié ; `false` le met en pause."}}},
 };
 
+constexpr auto spec_rows = [] {
+  std::array<row, std::size(common_rows) + check_rows.size()> all{};
+  std::ranges::copy(check_rows, std::ranges::copy(common_rows, all.begin()).out);
+  return all;
+}();
+
 }  // namespace
 
 const record& monitor_spec::rows() {
@@ -250,7 +260,7 @@ result<void> validate(const monitor_spec& spec) {
 result<void> validate_target(const monitor_spec& spec, const address_policy& policy) {
   const auto target = target_of(spec.type, spec.url);
   if (!target) return target.failure();
-  if (!target->literal) return {};
+  if (!target->literal || !is_contacted(spec.type)) return {};
   if (const auto why = policy.refusal(*target->literal)) {
     return std::move(invalid_field("url", "points to " + target->literal->str() + " (" +
                                               std::string(*why) +

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "proto/fields/changes.hpp"
+#include "proto/model/checks/check_choices.hpp"
 #include "proto/model/heartbeat.hpp"
 #include "proto/model/incident_severity.hpp"
 #include "proto/model/plan.hpp"
@@ -18,16 +19,6 @@
 
 namespace statushive {
 
-/// What a monitor checks. Stored; never renumber.
-enum class monitor_type : uint8_t { http = 1, tcp = 2 };
-template <>
-inline constexpr auto names_of_enum<monitor_type> =
-    names_table<monitor_type>({{monitor_type::http, "http"}, {monitor_type::tcp, "tcp"}});
-/// The request that an http check sends. Stored; never renumber.
-enum class http_method : uint8_t { get = 1, head = 2, post = 3 };
-template <>
-inline constexpr auto names_of_enum<http_method> = names_table<http_method>(
-    {{http_method::get, "GET"}, {http_method::head, "HEAD"}, {http_method::post, "POST"}});
 /// A monitor's committed state. Stored; never renumber.
 enum class monitor_state : uint8_t {
   pending = 1,  ///< Not yet checked since it was created or resumed.
@@ -86,6 +77,37 @@ struct monitor_spec {
   std::string send;               ///< By a tcp check, once it is connected.
   std::string expect;             ///< In what a tcp check receives; empty: it waits for nothing.
   uint8_t recover_after = 1;      ///< Successes in a row that end an outage.
+
+  // checks/check_rows.hpp says what these mean. Secrets are sealed, except in the check engine.
+  bool keywords_are_regex = false;
+  uint8_t redirects_max = 10;
+  bool http2 = false;
+  bool starttls = false;
+  bool ignore_tls_errors = false;
+  ip_family family = ip_family::any;
+  uint8_t packets = 3;
+  uint8_t loss_percent_max = 50;
+  dns_record record_type = dns_record::a;
+  uint16_t certificate_days_min = 0;
+  uint32_t body_bytes_max = 1 << 20;
+  std::chrono::milliseconds degraded_over{};
+  std::chrono::seconds period{};
+  std::chrono::seconds grace{60};
+  std::string headers;
+  std::string secret_headers;
+  std::string body;
+  std::string username;
+  std::string password;
+  std::string bearer_token;
+  std::string client_certificate;
+  std::string keyword;
+  std::string forbidden_keyword;
+  std::string json_condition;
+  std::string proxy;
+  std::string proxy_login;
+  std::string resolver;
+  std::string cron;
+  std::string time_zone;
 
   static const record& rows();
   friend bool operator==(const monitor_spec&, const monitor_spec&) = default;

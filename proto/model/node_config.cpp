@@ -4,6 +4,7 @@
 #include <array>
 #include <charconv>
 
+#include "proto/model/checks/check_types.hpp"
 #include "proto/model/settings.hpp"
 #include "proto/model/user.hpp"
 #include "proto/vocabulary/enum_names.hpp"
@@ -112,6 +113,19 @@ result<void> assign_watchdog_url(node_config& config, texts values) {
   return error(errc::invalid_argument, "invalid_option", "is no http or https URL");
 }
 
+result<void> assign_reference_target(node_config& config, texts values) {
+  config.reference_target.clear();
+  for (const auto& typed : values) {
+    const auto& url = config.reference_target.emplace_back(browser_url(typed));
+    if (const auto type = type_of_url(url); !is_contacted(type) || !target_of(type, url))
+      return error(
+          errc::invalid_argument, "invalid_option",
+          "is '" + url +
+              "', an address such as https://example.com/ or tcp://example.com:443 is allowed");
+  }
+  return {};
+}
+
 shown allow_target_of(const node_config& config) {
   if (!config.allow_target) return {};
   return texts_of(*config.allow_target);
@@ -187,6 +201,13 @@ constexpr std::array options = {
                   "fetched every 30 s while notifications can leave, for somebody who misses it",
                   "https://watchdog.example/ping/abc", false, assign_watchdog_url,
                   [](const node_config&) -> shown { return {}; }},
+    config_option{"reference-target", "URL",
+                  "is always up: if it fails with a monitor, the trouble is this node's",
+                  "https://example.com/", true, assign_reference_target,
+                  [](const node_config& config) -> shown {
+                    if (config.reference_target.empty()) return {};
+                    return config.reference_target;
+                  }},
     config_option{"log-level", "LEVEL", "trace, debug, info, warn, error", "info", false,
                   assign_log_level,
                   [](const node_config& c) -> shown {

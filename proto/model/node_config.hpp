@@ -39,6 +39,7 @@ struct node_config {
   std::optional<endpoint> cluster;
   std::optional<endpoint> join;  ///< A member of the cluster that it joins at its first start.
   std::string join_token;        ///< For that; never printed.
+  std::vector<std::string> reference_target;  ///< URLs that are always up.
   /// Where people and programs outside reach the API and pages, without a slash at its end; empty:
   /// each request says it.
   std::string public_url;

@@ -161,4 +161,17 @@ bool is_utf8(std::string_view text) {
   return true;
 }
 
+std::string first_line(std::string_view bytes, size_t bytes_max) {
+  size_t end = 0;
+  while (end < bytes.size()) {
+    const auto next = end + utf8_character_bytes(bytes.substr(end));
+    if (next == end || next > bytes_max) break;
+    end = next;
+  }
+  auto text = plain_text(bytes.substr(0, end));
+  std::ranges::replace(text, '\t', ' ');
+  const auto line = trimmed(text);
+  return std::string(trimmed(line.substr(0, line.find_first_of("\r\n"))));
+}
+
 }  // namespace statushive

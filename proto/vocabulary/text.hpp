@@ -38,6 +38,9 @@ namespace statushive {
 /// break. REQUIRES: text is UTF-8
 [[nodiscard]] std::string plain_text(std::string_view text);
 
+/// The first line of any bytes as plain text, cut between characters.
+[[nodiscard]] std::string first_line(std::string_view bytes, size_t bytes_max);
+
 /// Whether `text` can name something: UTF-8 of 1 to `characters_max` characters, none of them a
 /// control character. Errors: invalid_argument at `field`.
 [[nodiscard]] result<void> validate_label(std::string field, std::string_view text,

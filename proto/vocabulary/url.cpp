@@ -192,7 +192,8 @@ result<void> read_authority(std::string_view authority, url_target& target) {
 
 /// Path, query and fragment, as RFC 3986 has them.
 bool is_valid_rest(std::string_view rest) {
-  return boost::urls::parse_uri("http://host" + std::string(rest)).has_value();
+  return std::ranges::all_of(rest, may_follow_host) ||
+         boost::urls::parse_uri("http://host" + std::string(rest)).has_value();
 }
 
 /// `http:// or https://`

@@ -2,6 +2,7 @@
 
 #include <string>
 
+#include "proto/model/user.hpp"
 #include "storage/store/tables.hpp"
 
 namespace statushive::rest {
@@ -15,11 +16,13 @@ class kept_password {
 
   /// Blocks for a password's hash after a change of the administrator's, and once at the start.
   void look(const storage::table_reader& rows);
+  /// The administrator as of the latest look, while the file has their password.
+  [[nodiscard]] std::optional<user> owner() const { return is_gone_ ? std::nullopt : owner_; }
 
  private:
   const std::string path_;
   const std::string email_;
-  std::string seen_hash_;
+  std::optional<user> owner_;
   bool is_gone_ = false;
 };
 

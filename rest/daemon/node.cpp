@@ -9,6 +9,7 @@
 
 #include "actors/checks/check_engine.hpp"
 #include "actors/gateway/gateways.hpp"
+#include "actors/gateway/identity/sign_in_code.hpp"
 #include "actors/system/monitoring.hpp"
 #include "cluster/admission/joining.hpp"
 #include "cluster/control/control_plane.hpp"
@@ -20,6 +21,7 @@
 #include "rest/daemon/event_log.hpp"
 #include "rest/daemon/founding.hpp"
 #include "rest/daemon/kept_password.hpp"
+#include "rest/daemon/load_meter.hpp"
 #include "rest/daemon/loss_log.hpp"
 #include "rest/daemon/notifying.hpp"
 #include "rest/daemon/own_troubles.hpp"
@@ -91,10 +93,13 @@ class running_node final : public node {
     telling->on_failure = [this](const error& failure) { failure_.put(failure); };
     notifier_ = notify::notifier::make(*std::move(telling), *key_, clock_, random_);
     if (auto connected = connect(); !connected) return connected;
+    const bool is_founding = !directory_->is_founded();
     if (auto started = start_control(); !started) return started;
     if (auto started = start_monitoring(); !started) return started;
     notifier_->run(*control_);
-    return start_edge();
+    if (auto started = start_edge(); !started) return started;
+    if (is_founding && !dashboard_files().empty()) print_sign_in_link();
+    return {};
   }
 
   std::string http_address() const override { return endpoint{config_.http.host, port_}.str(); }
@@ -105,6 +110,7 @@ class running_node final : public node {
 
   void tick() override {
     look_at_the_disk();
+    look_at_the_load();
     kept_password_.look(control_->view());
     announcement_->go_on();
     if (const auto refused = announcement_->refusal()) failure_.put(*refused);
@@ -185,6 +191,7 @@ class running_node final : public node {
     actors::monitoring::options options;
     options.self = directory_->identity().node;
     options.on_failure = on_failure;
+    options.reference_targets = config_.reference_target;
     options.on_ending_certificate = [this](const auto& of, const auto& seen) {
       notifier_->note(of, seen);
     };
@@ -219,6 +226,21 @@ class running_node final : public node {
     return announcement_->wait(announcement_patience);
   }
 
+  void look_at_the_load() {
+    load_.look({.node = self_.id, .heartbeat_files_bytes = database_->figures().files_bytes},
+               monitoring_->counters(), directory_->path(), clock_.steady_now());
+  }
+
+  /// Only once in a cluster's life: logs are read by more people than the data directory.
+  void print_sign_in_link() {
+    kept_password_.look(control_->view());
+    const auto first = kept_password_.owner();
+    if (!first) return;
+    spdlog::warn("open this link within an hour to choose your login: {}/welcome#{}",
+                 config_.public_url.empty() ? "http://" + http_address() : config_.public_url,
+                 make_sign_in_code(*first, *key_, clock_.now()));
+  }
+
   void look_at_the_disk() {
     using level = storage::disk_space::level;
     const auto now = space_->refresh();
@@ -247,7 +269,7 @@ class running_node final : public node {
     }
     monitoring_->run({*control_, *database_, *writer_, *engine_, &pages_,
                       [this](const public_page& page) { return render(page, config_.public_url); },
-                      &cluster_->heartbeats(), cluster_->neighbours()});
+                      &cluster_->heartbeats(), cluster_->neighbours(), &*key_});
     return {};
   }
 
@@ -288,27 +310,34 @@ class running_node final : public node {
   }
 
   result<void> start_edge() {
+    look_at_the_load();
+    const node_hooks hooks{std::bind_front(&actors::monitoring::try_check, monitoring_.get()),
+                           std::bind_front(&actors::monitoring::view_draft, monitoring_.get()),
+                           [this] { return load_.current(); },
+                           std::bind_front(&actors::monitoring::check_now, monitoring_.get())};
     gateways_.emplace(gateways::parts{
         *control_, *database_, cluster_->heartbeats(), cluster_->questions(),
         [this] { return cluster_->links(); }, [this] { return cluster_->troubles(); }, *keeper_,
-        pages_, *space_, *key_, self_.id, version, clock_, random_, event_text, *notifier_});
+        pages_, *space_, *key_, self_.id, version, clock_, random_, event_text, *notifier_, hooks});
     event_log_->tell(*gateways_);
     metrics_.emplace([this](figure_list& out) { show(out); }, clock_);
     const auto log = [](std::string_view where, std::string_view what) {
       spdlog::error("{}: {}", where, what);
     };
     const api_gateways api{
-        gateways_->monitors(),     gateways_->history(),      gateways_->incidents(),
-        gateways_->owned(),        gateways_->status_pages(), gateways_->sessions(),
-        gateways_->users(),        gateways_->api_keys(),     gateways_->settings(),
-        gateways_->audit(),        gateways_->cluster(),      gateways_->storage(),
-        gateways_->backups(),      gateways_->public_pages(), gateways_->events(),
-        gateways_->notifications()};
+        gateways_->monitors(),      gateways_->history(),      gateways_->incidents(),
+        gateways_->owned(),         gateways_->status_pages(), gateways_->sessions(),
+        gateways_->users(),         gateways_->api_keys(),     gateways_->settings(),
+        gateways_->audit(),         gateways_->cluster(),      gateways_->storage(),
+        gateways_->backups(),       gateways_->public_pages(), gateways_->events(),
+        gateways_->notifications(), gateways_->fleet(),        gateways_->vantage(),
+        gateways_->pushes()};
     const api_options options{.limits = limits_,
                               .trusted_proxies = config_.trusted_proxy,
                               .public_url = config_.public_url,
                               .metrics = [this] { return metrics_->text(); },
-                              .log = log};
+                              .log = log,
+                              .dashboard = dashboard_files()};
     const auto observe = [this](http::method asked, std::string_view route, int status,
                                 std::chrono::nanoseconds took) {
       metrics_->observe(asked, route, status, took);
@@ -356,6 +385,7 @@ class running_node final : public node {
   bool is_stopped_ = false;
   storage::disk_space::level reported_level_ = storage::disk_space::level::ample;
   loss_log losses_;
+  load_meter load_;
   kept_password kept_password_{config_.data_dir + '/' + admin_password_file, config_.admin_email};
   std::optional<own_troubles> troubles_;
   request_limits limits_{clock_};

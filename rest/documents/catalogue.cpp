@@ -65,9 +65,9 @@ std::string typeset(std::string_view text) {
 
 std::vector<translation> french_texts() {
   std::vector<translation> all;
-  for (const auto part :
-       {french_phrases(), french_prose(), french_routes(), french_fields(), french_cluster(),
-        french_incidents(), french_events(), french_notifications(), french_errors()}) {
+  for (const auto part : {french_phrases(), french_prose(), french_routes(), french_fields(),
+                          french_cluster(), french_incidents(), french_events(),
+                          french_notifications(), french_fleet(), french_errors()}) {
     all.insert(all.end(), part.begin(), part.end());
   }
   owned_specs::each([&]<class Spec>() {

@@ -19,6 +19,7 @@ namespace statushive::rest {
 [[nodiscard]] std::span<const translation> french_incidents();
 [[nodiscard]] std::span<const translation> french_events();
 [[nodiscard]] std::span<const translation> french_notifications();
+[[nodiscard]] std::span<const translation> french_fleet();
 [[nodiscard]] std::span<const translation> french_errors();
 /// All of them.
 [[nodiscard]] std::vector<translation> french_texts();

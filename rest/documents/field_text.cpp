@@ -47,6 +47,10 @@ std::string list_text(const field& about, const outline& routes, translator& wor
     case field_type::choice: return words("list of {}", {choices_text(about, words)});
     case field_type::id: return words("list of UUIDs");
     case field_type::object: return words("list of {}", {object_text(about, routes, words)});
+    case field_type::integer: return words("list of integers");
+    case field_type::boolean: return words("list of booleans");
+    case field_type::time: return words("list of times");
+    case field_type::list: return words("list of lists of texts");
     default: return words("list of texts");
   }
 }

@@ -76,7 +76,7 @@ class reference_writer {
       out_ += "All fields of `" + earlier.name + "`, and\n";
     }
     for (size_t i = told; i < object.fields.size(); ++i) {
-      add_field(object.fields[i], false);
+      add_once(object.fields[i], false);
       told_.insert(key_of(object.fields[i]));
     }
   }
@@ -100,10 +100,10 @@ class reference_writer {
     out_ += '\n';
   }
 
-  /// The same parameter of another route needs no second explanation.
-  void add_parameter(const field& about) {
+  /// The same parameter of another route, or field of another object, needs no second explanation.
+  void add_once(const field& about, bool is_given) {
     const auto from = out_.size();
-    add_field(about, true);
+    add_field(about, is_given);
     if (told_.insert(out_.substr(from)).second) return;
     out_.resize(from);
     out_ += "- `" + std::string(about.name) + "`\n";
@@ -111,6 +111,7 @@ class reference_writer {
 
   void add_need(const field& about) {
     if (about.use == field_use::required) out_ += ", required";
+    if (about.fallback == "null" || about.fallback == "all of them") return;
     if (const auto fallback = fallback_text(about, words_); !fallback.empty()) {
       out_ += ", default " + fallback;
     }
@@ -129,7 +130,9 @@ class reference_writer {
   void add_field(const field& about, bool is_given) {
     out_ += "- `" + std::string(about.name) + "`: " + told_type(about);
     if (is_given) add_need(about);
-    out_ += ". " + std::string(about.meaning.english) + '\n';
+    if (extent_ != llms_extent::brief || about.use != field_use::read_only)
+      out_ += ". " + std::string(about.meaning.english);
+    out_ += '\n';
   }
 
   void add(const operation& about, std::span<const route_group> earlier) {
@@ -144,7 +147,7 @@ class reference_writer {
     if (!route.query.empty()) {
       out_ += "\nQuery:\n";
       for (const auto& one : route.query)
-        add_parameter(one);
+        add_once(one, true);
     }
     for (const auto& body : route.bodies)
       add(body, about);
@@ -289,7 +292,7 @@ std::string llms_text_of(const outline& routes, std::string_view version, llms_e
   return text + std::move(reference).take() + "\n## Documents\n\n- [OpenAPI](" + origin +
          "/openapi.json): the same as OpenAPI 3.1\n- [Pages](" + origin +
          "/en/docs): the same for people\n- [Full text](" + origin +
-         "/llms-full.txt): with an example of each route\n";
+         "/llms-full.txt): with an example of each route and the meaning of each read-only field\n";
 }
 
 }  // namespace statushive::rest

@@ -191,10 +191,15 @@ prose_section errors(translator& t) {
 }
 
 prose_section browsers(translator& t) {
-  return {"browsers",
-          t("Browsers"),
-          {paragraph(t("Pages of other origins may call the API when the cluster's setting "
-                       "`cors_origins` names them, or is `*`. By default none may."))}};
+  return {
+      "browsers",
+      t("Browsers"),
+      {paragraph(t("Pages of other origins may call the API when the cluster's setting "
+                   "`cors_origins` names them, or is `*`. By default none may.")),
+       paragraph(t("JSON of 1 KiB and more comes as gzip where `Accept-Encoding` allows it.")),
+       paragraph(t("The dashboard signs in with `POST /auth/v1/session`, gets access tokens from "
+                   "`POST /auth/v1/session/token` and signs out with `DELETE /auth/v1/session`. "
+                   "Only these know its cookie, and only for pages of the same origin."))}};
 }
 
 prose_section several_nodes(translator& t) {

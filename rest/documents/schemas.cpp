@@ -40,8 +40,8 @@ json::object plain_schema(field_type type, const field& about) {
     case field_type::id: return {{"type", "string"}, {"format", "uuid"}};
     case field_type::time: return {{"type", "string"}, {"format", "date-time"}};
     case field_type::object: return {{"type", "object"}, {"additionalProperties", true}};
-    case field_type::text:
-    case field_type::list: break;
+    case field_type::list: return {{"type", "array"}, {"items", json::object{{"type", "string"}}}};
+    case field_type::text: break;
   }
   return {{"type", "string"}};
 }
@@ -84,6 +84,7 @@ json::object schemas::of(const field& about) const {
     auto items = object != nullptr ? reference("schemas", object->name)
                                    : plain_schema(about.element, element);
     if (about.element == field_type::text) add_range(items, element, "minLength", "maxLength");
+    if (about.has_nulls) make_nullable(items);
     schema = {{"type", "array"}, {"items", std::move(items)}};
     add_range(schema, about, "minItems", "maxItems");
   } else if (object != nullptr) {
@@ -105,7 +106,7 @@ json::object schemas::shown_object(std::span<const field> fields) const {
     auto schema = of(one);
     if (one.use == field_use::read_only && !schema.contains("$ref")) schema["readOnly"] = true;
     properties[one.name] = std::move(schema);
-    required.emplace_back(one.name);
+    if (!one.is_sparse) required.emplace_back(one.name);
   }
   json::object schema{{"type", "object"}, {"properties", std::move(properties)}};
   if (!required.empty()) schema["required"] = std::move(required);

@@ -12,8 +12,12 @@
 #include "rest/handlers/conventions/cors.hpp"
 #include "rest/handlers/conventions/page_visit.hpp"
 #include "rest/handlers/conventions/serving.hpp"
+#include "rest/handlers/dashboard/browser_session_handler.hpp"
+#include "rest/handlers/dashboard/dashboard_handler.hpp"
 #include "rest/handlers/document_handler.hpp"
 #include "rest/handlers/event_handler.hpp"
+#include "rest/handlers/fleet/fleet_handler.hpp"
+#include "rest/handlers/fleet/push_handler.hpp"
 #include "rest/handlers/health_handler.hpp"
 #include "rest/handlers/history_handler.hpp"
 #include "rest/handlers/incident_handler.hpp"
@@ -44,6 +48,7 @@ std::vector<api_route> resource_routes(const api_gateways& gateways, const api_o
     std::move(more.begin(), more.end(), std::back_inserter(declared));
   };
   add(session_routes(gateways.sessions));
+  add(browser_session_routes(gateways.sessions, gateways.users, outside_of(options)));
   add(monitor_routes(gateways.monitors));
   add(history_routes(gateways.history));
   add(incident_routes(gateways.incidents));
@@ -56,6 +61,8 @@ std::vector<api_route> resource_routes(const api_gateways& gateways, const api_o
   add(audit_routes(gateways.audit));
   add(settings_routes(gateways.settings));
   add(cluster_routes(gateways.cluster));
+  add(fleet_routes(gateways.fleet, gateways.vantage));
+  add(push_routes(gateways.pushes, outside_of(options)));
   add(storage_routes(gateways.storage));
   add(backup_routes(gateways.backups));
   add(public_page_routes({gateways.public_pages, gateways.sessions, outside_of(options)}));
@@ -78,6 +85,8 @@ std::vector<http::route> api_routes(const api_gateways& gateways, const api_opti
   auto declared = resource_routes(gateways, options);
   auto documents = document_routes(declared, outside_of(options));
   std::move(documents.begin(), documents.end(), std::back_inserter(declared));
+  add_dashboard(declared,
+                {options.dashboard, gateways.public_pages, gateways.settings, outside_of(options)});
   std::vector<http::route> routes;
   for (auto& one : declared)
     routes.push_back(served(std::move(one), shared));

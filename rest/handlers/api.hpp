@@ -11,20 +11,24 @@
 #include "actors/gateway/backup_gateway.hpp"
 #include "actors/gateway/cluster_gateway.hpp"
 #include "actors/gateway/event_gateway.hpp"
+#include "actors/gateway/fleet_gateway.hpp"
 #include "actors/gateway/history_gateway.hpp"
 #include "actors/gateway/incident_gateway.hpp"
 #include "actors/gateway/monitor_gateway.hpp"
 #include "actors/gateway/notification_gateway.hpp"
 #include "actors/gateway/owned_gateway.hpp"
 #include "actors/gateway/public_page_gateway.hpp"
+#include "actors/gateway/push_gateway.hpp"
 #include "actors/gateway/session_gateway.hpp"
 #include "actors/gateway/settings_gateway.hpp"
 #include "actors/gateway/status_page_gateway.hpp"
 #include "actors/gateway/storage_gateway.hpp"
 #include "actors/gateway/user_gateway.hpp"
+#include "actors/gateway/vantage_gateway.hpp"
 #include "proto/vocabulary/network.hpp"
 #include "rest/handlers/conventions/answer.hpp"
 #include "rest/handlers/conventions/request_limits.hpp"
+#include "rest/handlers/dashboard/dashboard_file.hpp"
 #include "rest/http/server.hpp"
 #include "rest/json/routes/route_description.hpp"
 
@@ -49,6 +53,9 @@ struct api_gateways {
   public_page_gateway& public_pages;
   event_gateway& events;
   notification_gateway& notifications;
+  fleet_gateway& fleet;
+  vantage_gateway& vantage;
+  push_gateway& pushes;
 };
 
 struct api_options {
@@ -59,6 +66,7 @@ struct api_options {
   /// What /metrics shows: on any thread, without blocking.
   std::function<std::string()> metrics;
   api_log log;
+  std::span<const dashboard_file> dashboard = {};
 };
 
 /// The whole REST API with its documents, for http::server. What all routes have in common happens

@@ -1,6 +1,7 @@
 #include "rest/handlers/incident_handler.hpp"
 
 #include "rest/handlers/conventions/route_parts.hpp"
+#include "rest/json/history/timeline_fields.hpp"
 #include "rest/json/incident_fields.hpp"
 #include "rest/json/outcome_fields.hpp"
 
@@ -58,6 +59,17 @@ void add_update(incident_gateway& incidents, const api_request& request, const a
   incidents.add_update(request.who, request.id<incident_id>(),
                        incident_update_resource().take(request.body),
                        to.with<incident_report>(201, rendering(new_update_resource()), describe));
+}
+
+void timeline(incident_gateway& incidents, const api_request& request, const answer& to) {
+  incidents.timeline(request.who, request.id<incident_id>(),
+                     to.with<std::vector<timeline_entry>>(200, rendering(timeline_resource())));
+}
+
+void merge(incident_gateway& incidents, const api_request& request, const answer& to) {
+  incidents.merge(request.who, request.id<incident_id>(),
+                  merge_request_resource().take(request.body),
+                  to.with<incident>(200, rendering(one_incident_resource()), revision_of));
 }
 
 }  // namespace
@@ -126,6 +138,26 @@ std::vector<api_route> incident_routes(incident_gateway& incidents) {
                  .has_etag = true,
                  .errors = {"not_owner", "too_many_incident_updates"}},
        .handler = bound(incidents, add_update)},
+      {.about = {.method = get,
+                 .pattern = "/api/incidents/:id/timeline",
+                 .needs = access::read,
+                 .group = group,
+                 .summary = "Lists what monitors, people and channels did about an incident.",
+                 .answer = answering(200, timeline_resource()),
+                 .errors = {"not_owner"}},
+       .handler = bound(incidents, timeline)},
+      {.about = {.method = post,
+                 .pattern = "/api/incidents/:id/merge",
+                 .needs = access::write,
+                 .group = group,
+                 .summary = "Puts other incidents into an open one, which then ends when the last "
+                            "of its monitors is up.",
+                 .bodies = {{.fields = merge_request_resource().fields(),
+                             .example = R"({"incident_ids":[]})"}},
+                 .answer = answering(200, one_incident_resource()),
+                 .has_etag = true,
+                 .errors = {"not_owner", "too_many_incident_updates"}},
+       .handler = bound(incidents, merge)},
       {.about = {.method = del,
                  .pattern = one,
                  .needs = access::write,

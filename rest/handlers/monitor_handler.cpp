@@ -15,8 +15,13 @@ shown_resource revision_of(const monitor_overview& shown) {
 }
 
 void list(monitor_gateway& monitors, const api_request& request, const answer& to) {
-  monitors.list(request.who, monitor_query_resource().take(request.query),
-                to.with<monitor_list>(200, rendering(monitor_list_resource())));
+  monitors.list(
+      request.who, monitor_query_resource().take(request.query),
+      to.with<monitor_list>(200, [](const monitor_list& found) {
+        json_writer writer(800 * (found.monitors.size() + 1));  // Growing would copy it twice.
+        monitor_list_resource().show(writer, found);
+        return std::move(writer).take();
+      }));
 }
 
 void create(monitor_gateway& monitors, const api_request& request, const answer& to) {

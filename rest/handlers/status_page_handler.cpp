@@ -1,8 +1,11 @@
 #include "rest/handlers/status_page_handler.hpp"
 
+#include "rest/handlers/conventions/error_response.hpp"
+#include "rest/handlers/conventions/page_visit.hpp"
 #include "rest/handlers/conventions/route_parts.hpp"
 #include "rest/json/outcome_fields.hpp"
 #include "rest/json/status_page_fields.hpp"
+#include "rest/public/page_html.hpp"
 
 namespace statushive::rest {
 namespace {
@@ -42,6 +45,21 @@ void update(status_page_gateway& pages, const api_request& request, const answer
 void remove(status_page_gateway& pages, const api_request& request, const answer& to) {
   pages.remove(request.who, request.id<status_page_id>(),
                to.with<void>(200, rendering(deletion_resource())));
+}
+
+void draft(status_page_gateway& pages, const api_request& request, const answer& to) {
+  to.with<page_draft>(200, rendering(draft_resource()))(pages.draft(
+      request.who, request.id<status_page_id>(), status_page_resource().take(request.body)));
+}
+
+void preview(status_page_gateway& pages, const api_request& request, const answer& to) {
+  pages.preview(form_field(request.http.body, "draft").value_or(""),
+                [to](const result<public_page>& page) {
+                  if (!page) return to.fail(page.failure());
+                  auto response = json_response(200, {});
+                  put_page(page_html(*page, page_purpose::preview), response);
+                  to.send(std::move(response));
+                });
 }
 
 }  // namespace
@@ -94,6 +112,27 @@ std::vector<api_route> status_page_routes(status_page_gateway& pages) {
                  .has_etag = true,
                  .errors = {"not_owner", "slug_taken", "domain_taken", "no_memory"}},
        .handler = bound(pages, update)},
+      {.about = {.method = post,
+                 .pattern = "/api/status-pages/:id/preview",
+                 .needs = access::write,
+                 .group = group,
+                 .summary = "Makes a draft of a page with changes, to look at for 10 minutes; "
+                            "nothing is stored.",
+                 .bodies = {{.purpose = body_purpose::change,
+                             .fields = fields,
+                             .example = R"({"theme":"dark"})"}},
+                 .answer = answering(200, draft_resource()),
+                 .errors = {"not_owner"}},
+       .handler = bound(pages, draft)},
+      {.about = {.method = post,
+                 .pattern = "/status/preview",
+                 .needs = access::open,
+                 .group = group,
+                 .summary = "Shows a draft.",
+                 .answer = {.content_type = "text/html; charset=utf-8"},
+                 .is_for_visitors = true,
+                 .errors = {"not_found"}},
+       .handler = bound(pages, preview)},
       {.about = {.method = del,
                  .pattern = one,
                  .needs = access::write,

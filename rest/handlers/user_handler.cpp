@@ -42,6 +42,10 @@ void remove(user_gateway& users, const api_request& request, const answer& to) {
                to.with<void>(200, rendering(deletion_resource())));
 }
 
+void team(user_gateway& users, const api_request& request, const answer& to) {
+  users.team(request.who, to.with<user_list>(200, rendering(team_resource())));
+}
+
 }  // namespace
 
 std::vector<api_route> user_routes(user_gateway& users) {
@@ -94,6 +98,13 @@ std::vector<api_route> user_routes(user_gateway& users) {
                  .has_etag = true,
                  .errors = {"email_taken", "last_administrator", "no_memory"}},
        .handler = bound(users, update)},
+      {.about = {.method = get,
+                 .pattern = "/api/team",
+                 .needs = access::read,
+                 .group = group,
+                 .summary = "Lists the users of one's own account.",
+                 .answer = answering(200, team_resource())},
+       .handler = bound(users, team)},
       {.about = {.method = del,
                  .pattern = one,
                  .needs = access::administration,

@@ -1,10 +1,11 @@
 statushive_library(
   rest/http
-  HEADERS body_source.hpp limits.hpp message.hpp response_writer.hpp server.hpp syntax.hpp
+  HEADERS body_source.hpp gzip.hpp limits.hpp message.hpp response_writer.hpp server.hpp syntax.hpp
   SOURCES answer_queue.cpp
           body_stream.cpp
           connection.cpp
           exchange_channel.cpp
+          gzip.cpp
           http_date.cpp
           message.cpp
           output_buffer.cpp
@@ -18,7 +19,7 @@ statushive_library(
           syntax.cpp
           worker.cpp
   PUBLIC proto_model
-  PRIVATE PkgConfig::pistache Threads::Threads)
+  PRIVATE PkgConfig::libdeflate PkgConfig::pistache Threads::Threads)
 # pistache/async.h 0.0.5 has a template that could never be made, at which clang stops when it reads it.
 target_compile_options(rest_http PRIVATE $<$<COMPILE_LANG_AND_ID:CXX,Clang>:-fdelayed-template-parsing
                                                                               -Wno-delayed-template-parsing-in-cxx20>)

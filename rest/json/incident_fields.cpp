@@ -221,16 +221,21 @@ constexpr resource_field<incident_update, incident_note> update_table[] = {
      [](json_writer& to, const incident_update& from) { to.value(from.created_at); }},
 };
 
+constexpr auto status_filters = std::to_array<std::string_view>(
+    {"investigating", "identified", "monitoring", "resolved", "open"});
+
 constexpr resource_field<nothing, incident_query> query_table[] = {
     {{.name = "status",
       .type = choice,
       .use = optional,
-      .choices = choice_names<incident_status>,
+      .choices = status_filters,
       .fallback = "all of them",
-      .meaning = {"Shows only the incidents with that status.",
-                  "N'affiche que les incidents de ce statut."}},
+      .meaning =
+          {"Shows only the incidents with that status; `open` is any but `resolved`.",
+           "N'affiche que les incidents de ce statut ; `open` les couvre tous, sauf `resolved`."}},
      nullptr,
      [](incident_query& into, const json_value& value) {
+       into.only_open = *value.text() == status_filters.back();
        into.status = enum_named<incident_status>(*value.text());
      }},
     {{.name = "monitor_id",
@@ -363,6 +368,25 @@ const resource<incident_report>& new_update_resource() {
 }
 const resource<incident_list>& incident_list_resource() {
   return lists;
+}
+
+const resource<nothing, std::vector<incident_id>>& merge_request_resource() {
+  static constexpr resource_field<nothing, std::vector<incident_id>> table[] = {
+      {{.name = "incident_ids",
+        .type = list,
+        .use = field_use::required,
+        .high = incident_monitors_max,
+        .element = id,
+        .meaning = {"Open ones, which are deleted: it gets their monitors and what people wrote.",
+                    "Des incidents ouverts, qui sont supprimés : il reçoit leurs moniteurs et ce "
+                    "qui a été écrit."}},
+       nullptr,
+       [](std::vector<incident_id>& into, const json_value& value) {
+         into = taken_ids<incident_id>(value);
+       }},
+  };
+  static constexpr resource<nothing, std::vector<incident_id>> all(table);
+  return all;
 }
 
 }  // namespace statushive::rest

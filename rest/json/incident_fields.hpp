@@ -48,4 +48,6 @@ struct opened_incident {
 /// `{"incidents": [...], "total"}`
 [[nodiscard]] const resource<incident_list>& incident_list_resource();
 
+[[nodiscard]] const resource<nothing, std::vector<incident_id>>& merge_request_resource();
+
 }  // namespace statushive::rest

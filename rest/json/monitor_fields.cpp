@@ -41,6 +41,16 @@ std::optional<latest_check> latest_check_of(const overview& from) {
   return latest_check{standing.state == down, standing.since, {}};
 }
 
+failure_reason state_reason_of(const overview& from) {
+  return from.monitor.standing.reason;
+}
+
+std::string_view state_message_of(const overview& from) {
+  const auto state = from.monitor.standing.state;
+  if (!from.latest || (state != monitor_state::down && state != monitor_state::degraded)) return {};
+  return from.latest->message;
+}
+
 const monitor_spec& spec_of(const overview& from) {
   return from.monitor.spec;
 }
@@ -133,6 +143,19 @@ constexpr resource_field<overview, monitor_patch> monitor_table[] = {
       .meaning = {"Since when the monitor has been in that state.",
                   "Depuis quand le moniteur est dans cet état."}},
      [](json_writer& to, const overview& from) { to.value(from.monitor.standing.since); }},
+    plain_field<overview, state_reason_of, monitor_patch>(
+        {.name = "state_reason",
+         .is_nullable = true,
+         .meaning = {"Why it went down, as a heartbeat's `reason`; null in other states.",
+                     "La cause de la panne, comme `reason` dans un heartbeat ; null dans les "
+                     "autres états."},
+         .example = "null"}),
+    plain_field<overview, state_message_of, monitor_patch>(
+        {.name = "state_message",
+         .is_nullable = true,
+         .meaning = {"What the latest check said while it is down or degraded.",
+                     "Ce qu'a dit la dernière vérification, tant qu'il est en panne ou dégradé."},
+         .example = "null"}),
     {{.name = "created_at",
       .type = time,
       .meaning = {"When the monitor was created.", "La date de création du moniteur."}},
@@ -192,6 +215,35 @@ constexpr resource_field<nothing, monitor_query> query_table[] = {
       .example = "\"shop\""},
      nullptr,
      [](monitor_query& into, const json_value& value) { into.tag = *value.text(); }},
+    {{.name = "type",
+      .type = choice,
+      .use = optional,
+      .choices = choice_names<monitor_type>,
+      .fallback = "all of them",
+      .meaning = {"Shows only those of this type.", "N'affiche que ceux de ce type."}},
+     nullptr,
+     [](monitor_query& into, const json_value& value) {
+       into.type = enum_named<monitor_type>(*value.text());
+     }},
+    {{.name = "state",
+      .type = choice,
+      .use = optional,
+      .choices = choice_names<monitor_state>,
+      .fallback = "all of them",
+      .meaning = {"Shows only those of this state.", "N'affiche que ceux dans cet état."}},
+     nullptr,
+     [](monitor_query& into, const json_value& value) {
+       into.state = enum_named<monitor_state>(*value.text());
+     }},
+    {{.name = "q",
+      .use = optional,
+      .high = name_characters_max,
+      .fallback = "all of them",
+      .meaning = {"Words that must each be in the name, the address or a tag.",
+                  "Des mots qui doivent tous figurer dans le nom, l'adresse ou une étiquette."},
+      .example = "\"shop\""},
+     nullptr,
+     [](monitor_query& into, const json_value& value) { into.words = *value.text(); }},
     name_parameter<monitor_query>(name_characters_max),
     limit_parameter<monitor_query>(monitor_list_limit_max),
     offset_parameter<monitor_query>(list_offset_max),
@@ -208,9 +260,29 @@ constexpr resource_field<monitor_details, nothing> details_table[] = {
         "stats", "What its checks found."),
 };
 
+/// A monitor is listed more often than it is checked or changed, and comparing takes a tenth of
+/// writing. Each thread keeps its last 1,024: 2 MB for usual ones.
+const std::string& json_of(const overview& from) {
+  thread_local std::vector<std::pair<overview, std::string>> written(1024);
+  auto& [before, json] = written[from.monitor.number.value() % written.size()];
+  if (json.empty() || before.monitor != from.monitor || before.latest != from.latest ||
+      before.is_stale != from.is_stale) {
+    before = from;
+    json = render(monitor_resource(), from);
+  }
+  return json;
+}
+
 constexpr resource_field<monitor_list, nothing> list_table[] = {
-    list_field<monitor_list, monitor_resource, &monitor_list::monitors>(
-        "monitors", "The account's monitors, by name, then id.", monitor_list_limit_max),
+    {list_field<monitor_list, monitor_resource, &monitor_list::monitors>(
+         "monitors", "The account's monitors, by name, then id.", monitor_list_limit_max)
+         .about,
+     [](json_writer& to, const monitor_list& from) {
+       to.open_array();
+       for (const auto& one : from.monitors)
+         to.literal(json_of(one));
+       to.close_array();
+     }},
     total_field<monitor_list, &monitor_list::total>(),
 };
 

@@ -449,4 +449,22 @@ const resource<status_page_list>& status_page_list_resource() {
   return lists;
 }
 
+const resource<page_draft>& draft_resource() {
+  static constexpr resource_field<page_draft, nothing> table[] = {
+      plain_field<page_draft, &page_draft::token>(
+          {.name = "draft",
+           .meaning = {"Any node shows the page to a form that posts this as `draft` to "
+                       "`/status/preview`.",
+                       "Tout nœud affiche la page au formulaire qui envoie ceci, sous le nom "
+                       "`draft`, à `/status/preview`."},
+           .example = R"("CpYBChABk1g6...")"}),
+      plain_field<page_draft, &page_draft::expires_at>(
+          {.name = "expires_at",
+           .type = time,
+           .meaning = {"When it stops working.", "Sa fin de validité."}}),
+  };
+  static constexpr resource<page_draft> all(table);
+  return all;
+}
+
 }  // namespace statushive::rest

@@ -18,4 +18,6 @@ namespace statushive::rest {
 /// `{"status_pages": [...], "total"}`
 [[nodiscard]] const resource<status_page_list>& status_page_list_resource();
 
+[[nodiscard]] const resource<page_draft>& draft_resource();
+
 }  // namespace statushive::rest

@@ -119,6 +119,22 @@ constexpr resource<nothing, user_query> queries(query_table);
 constexpr resource<profile> one_users(one_user_table);
 constexpr resource<user_list> lists(list_table);
 
+const resource<profile>& colleague_resource() {
+  static constexpr resource_field<profile, nothing> table[] = {
+      plain_field<profile, [](const profile& from) { return from.user.id; }>(
+          {.name = "id",
+           .type = id,
+           .meaning = {"The user's id, which never changes.",
+                       "L'identifiant de l'utilisateur, qui ne change jamais."}}),
+      plain_field<profile, [](const profile& from) { return from.user.email; }>(
+          {.name = "email",
+           .meaning = {"Their address.", "Son adresse."},
+           .example = R"("you@example.com")"}),
+  };
+  static constexpr resource<profile> all(table);
+  return all;
+}
+
 }  // namespace
 
 user_draft user_input::draft() const {
@@ -142,6 +158,15 @@ const resource<profile>& one_user_resource() {
 }
 const resource<user_list>& user_list_resource() {
   return lists;
+}
+
+const resource<user_list>& team_resource() {
+  static constexpr resource_field<user_list, nothing> table[] = {
+      list_field<user_list, colleague_resource, &user_list::users>("colleagues",
+                                                                   "By address, with the caller."),
+  };
+  static constexpr resource<user_list> all(table);
+  return all;
 }
 
 }  // namespace statushive::rest

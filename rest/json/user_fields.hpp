@@ -26,4 +26,6 @@ struct user_input {
 /// `{"users": [...], "total"}`
 [[nodiscard]] const resource<user_list>& user_list_resource();
 
+[[nodiscard]] const resource<user_list>& team_resource();
+
 }  // namespace statushive::rest

@@ -10,6 +10,6 @@ statushive_library(
     statuspage_api.cpp tone.cpp
   APART response_chart.cpp
   PUBLIC proto_model actors_gateway actors_zones
-  PRIVATE rest_documents rest_json PkgConfig::xxhash ZLIB::ZLIB)
+  PRIVATE rest_documents rest_json PkgConfig::xxhash)
 statushive_embed(rest_public status.css rest/public/html_frame.hpp statushive::rest status_style)
 statushive_embed(rest_public status.js rest/public/html_frame.hpp statushive::rest status_script)

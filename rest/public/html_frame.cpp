@@ -53,6 +53,7 @@ std::string policy_of(const html_frame& content, const std::string& style) {
     policy += "; script-src '" + script + "'; connect-src 'self'";
   }
   policy += "; base-uri 'none'; form-action 'self'; frame-ancestors ";
+  if (content.frames == framing::dashboard) return policy + "'self'";
   return policy + (content.frames == framing::anybody ? "*" : "'none'");
 }
 

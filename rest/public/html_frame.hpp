@@ -14,7 +14,7 @@ struct html_answer {
 };
 
 /// Who may show a document inside of another one.
-enum class framing : uint8_t { nobody, anybody };
+enum class framing : uint8_t { nobody, dashboard, anybody };
 
 /// What differs between the public documents; all share the style sheet, the icons and the colours
 /// of their page.

@@ -31,9 +31,21 @@ std::string_view group_words(overall_status status, const page_text& text) {
   }
 }
 
+/// RFC 2397, with each byte escaped.
+std::string data_uri(const page_logo& logo) {
+  constexpr std::string_view hex = "0123456789ABCDEF";
+  auto uri = "data:" + logo.media_type + ',';
+  for (const auto c : logo.bytes) {
+    const auto byte = static_cast<unsigned char>(c);
+    uri += {'%', hex[byte >> 4], hex[byte & 15]};
+  }
+  return uri;
+}
+
 class page_writer {
  public:
-  explicit page_writer(const public_page& page) : page_(page), text_(page.page.spec) {}
+  page_writer(const public_page& page, page_purpose purpose)
+      : page_(page), is_preview_(purpose == page_purpose::preview), text_(page.page.spec) {}
 
   html_answer write() {
     const auto& words = text_.words();
@@ -45,14 +57,15 @@ class page_writer {
                        banner(tone) + open_incidents_html(page_, text_) + services() +
                        past_incidents_html(page_, text_) + "</main>\n" + foot(path) + "</div>\n" +
                        "<p id=\"note\" role=\"status\"></p>\n";
+    const auto frames = spec.is_frameable ? framing::anybody : framing::nobody;
     return framed({.page = spec,
                    .title = spec.name + " · " + std::string(overall_words(page_.overall, text_)),
                    .head = head(path),
                    .body = std::move(body),
                    .tone = tone,
-                   .has_script = true,
+                   .has_script = !is_preview_,
                    .attributes = script_words(path),
-                   .frames = spec.is_frameable ? framing::anybody : framing::nobody});
+                   .frames = is_preview_ ? framing::dashboard : frames});
   }
 
  private:
@@ -87,7 +100,8 @@ class page_writer {
     const auto& spec = page_.page.spec;
     std::string html = "<header class=\"top\">";
     if (spec.logo) {
-      html += "<img class=\"logo\" src=\"" + page_link(spec) + "/logo\" alt=\"\">";
+      const auto source = is_preview_ ? data_uri(*spec.logo) : page_link(spec) + "/logo";
+      html += "<img class=\"logo\" src=\"" + source + "\" alt=\"\">";
     }
     html += "<div><h1>" + escaped(spec.name) + "</h1>";
     if (!spec.description.empty()) html += "<p>" + escaped(spec.description) + "</p>";
@@ -155,13 +169,14 @@ class page_writer {
   }
 
   const public_page& page_;
+  const bool is_preview_;
   page_text text_;
 };
 
 }  // namespace
 
-html_answer page_html(const public_page& page) {
-  return page_writer(page).write();
+html_answer page_html(const public_page& page, page_purpose purpose) {
+  return page_writer(page, purpose).write();
 }
 
 }  // namespace statushive::rest

@@ -72,8 +72,7 @@ constexpr phrases english = {
         "This server watches sites and shows how they are. Each status page has an address of its "
         "own, such as /status/acme: ask whoever sent you here for it.",
     .start_for_operators =
-        "Do you run this server? There is no page to log in to: the command statushivectl and the "
-        "API do everything.",
+        "Do you run this server? Its dashboard, if it was built with one, is at its own address.",
     .documentation = "Documentation of the API",
     .feed_title = "{}: incidents",
 };
@@ -145,8 +144,7 @@ constexpr phrases french = {
         "Ce serveur surveille des sites et montre leur état. Chaque page d’état a sa propre "
         "adresse, par exemple /status/acme\u00a0: demandez-la à la personne qui vous a envoyé ici.",
     .start_for_operators =
-        "Vous gérez ce serveur\u202f? Il n’y a pas de page de connexion\u00a0: la commande "
-        "statushivectl et l’API font tout.",
+        "Vous gérez ce serveur\u202f? Son tableau de bord, s’il en a un, est à sa propre adresse.",
     .documentation = "Documentation de l’API",
     .feed_title = "{}\u00a0: incidents",
 };

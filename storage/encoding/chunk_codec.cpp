@@ -9,12 +9,12 @@
 // Layout of a chunk, version 1, in bits; gamma(n) is Elias' code (bit_stream.hpp).
 //
 // clang-format off
-//   chunk      := head pad column pad text
+//   chunk      := version(4) flags(4) [details(detail_column.cpp)] head pad column pad text
 //   pad        := zeros up to the end of the byte
-//   head       := version(4) flags(4) first slot(22) heartbeats - 1 (13) step runs
+//   head       := first slot(22) heartbeats - 1 (13) step runs
 //                 dictionary(outcome_dictionary.cpp) outcome runs
 //   version    := 1
-//   flags      := 0
+//   flags      := 1 with details, else 0
 //   first slot := ms from the hour's start
 //   step run   := is in ms(1) [step in s(12) | step in ms(22)] length
 //   outcome run:= index of the outcome (as many bits as the highest needs) length
@@ -135,6 +135,8 @@ void chunk_encoder::append(const heartbeat& beat, epoch owner) {
   column_.put(column_bits_, beat.result,
               {.start_delay_ms = static_cast<uint32_t>(beat.start_delay.count()),
                .response_ms = static_cast<uint32_t>(beat.response_time.count())});
+  if (!details_ && has_details(beat)) details_.emplace();
+  if (details_) details_->put(size_, beat);
   ++size_;
 }
 
@@ -195,8 +197,6 @@ void chunk_encoder::put_head(bit_writer& out) const {
   if (!variety_) static_cast<void>(uniform.outcomes.index_of(current_));
   const auto& all = variety_ ? *variety_ : uniform;
 
-  out.put(chunk_version, flags_width);
-  out.put(no_flags, flags_width);
   out.put(first_slot_, slot_width);
   out.put(size_ - 1u, count_width);
   if (size_ > 1)
@@ -212,6 +212,8 @@ std::string chunk_encoder::bytes() const {
   put_head(head);
   std::string out;
   out.reserve(head.memory_bytes() + column_bits_.memory_bytes() + 2 * sizeof(uint64_t));
+  out += static_cast<char>(chunk_version << flags_width | (details_ ? details_flag : no_flags));
+  if (details_) details_->append_to(out);
   head.append_to(out);
   column_bits_.append_to(out);
   if (variety_) variety_->outcomes.append_text(out);
@@ -219,7 +221,8 @@ std::string chunk_encoder::bytes() const {
 }
 
 size_t chunk_encoder::memory_bytes() const {
-  auto bytes = sizeof *this + column_bits_.memory_bytes();
+  auto bytes =
+      sizeof *this + column_bits_.memory_bytes() + (details_ ? details_->memory_bytes() : 0);
   if (variety_) {
     bytes +=
         sizeof(variety) + variety_->outcomes.memory_bytes() + variety_->message.capacity() +
@@ -233,9 +236,12 @@ chunk_reader::chunk_reader(uint32_t hour, std::string_view bytes)
   version_and_flags_ = static_cast<uint8_t>(in_.take(2 * flags_width));
   if (!in_.is_good() || version_and_flags_ >> flags_width == 0) {
     fault_ = fault::damaged;
-  } else if (version_and_flags_ != (chunk_version << flags_width | no_flags)) {
+  } else if ((version_and_flags_ & ~details_flag) != chunk_version << flags_width) {
     fault_ = fault::newer;
   } else {
+    bytes.remove_prefix(1);
+    const bool is_sound = (version_and_flags_ & details_flag) == 0 || details_.take_from(bytes);
+    in_ = bit_reader(is_sound ? bytes : std::string_view());
     read_head();
   }
 }
@@ -320,8 +326,10 @@ result<std::vector<owned_heartbeat>> decode_chunk(monitor_number monitor, uint32
   chunk_reader reader(hour, bytes);
   std::vector<owned_heartbeat> heartbeats;
   heartbeats.reserve(reader.size());
-  for (chunk_reader::row row; reader.next(row);)
+  for (chunk_reader::row row; reader.next(row);) {
     heartbeats.push_back({heartbeat_of(monitor, row), row.what->owner});
+    reader.details().fill(heartbeats.size() - 1, heartbeats.back().beat);
+  }
   if (auto failure = reader.failure()) return *std::move(failure);
   return heartbeats;
 }

@@ -12,6 +12,7 @@
 #include "storage/encoding/bit_stream.hpp"
 #include "storage/encoding/boxed_optional.hpp"
 #include "storage/encoding/chunk_column.hpp"
+#include "storage/encoding/detail_column.hpp"
 #include "storage/encoding/journal_codec.hpp"
 #include "storage/encoding/outcome_dictionary.hpp"
 
@@ -77,6 +78,7 @@ class chunk_encoder {
   chunk_column column_;
   bit_writer column_bits_;
   boxed_optional<variety> variety_;
+  boxed_optional<detail_writer> details_;
 };
 
 /// Reads a chunk from its start, one heartbeat after another, without a copy of the bytes, which
@@ -97,6 +99,8 @@ class chunk_reader {
 
   /// The next heartbeat; false at the end, and when the bytes are no chunk.
   [[nodiscard]] bool next(row& out);
+  /// By the rows' places in the chunk.
+  [[nodiscard]] const detail_reader& details() const { return details_; }
   /// Heartbeats of the chunk, as its head says.
   [[nodiscard]] size_t size() const;
   /// Nothing while all is well. corruption: the bytes are no chunk of that hour;
@@ -122,8 +126,10 @@ class chunk_reader {
   std::vector<chunk_run> step_runs_;
   std::vector<chunk_run> outcome_runs_;
   chunk_column column_;
+  detail_reader details_;
 };
 
+/// Without its details.
 [[nodiscard]] heartbeat heartbeat_of(monitor_number monitor, const chunk_reader::row& from);
 
 /// The whole chunk. Errors: as chunk_reader::failure.

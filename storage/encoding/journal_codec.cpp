@@ -10,6 +10,7 @@
 #include "storage/encoding/bit_stream.hpp"
 #include "storage/encoding/byte_stream.hpp"
 #include "storage/encoding/crc32c.hpp"
+#include "storage/encoding/detail_column.hpp"
 #include "storage/encoding/outcome_dictionary.hpp"
 #include "storage/encoding/rice.hpp"
 
@@ -17,9 +18,9 @@
 // and rice(k) is Rice's (rice.hpp).
 //
 // clang-format off
-//   entry      := version(4) flags(4) checksum(32) body pad text
+//   entry      := version(4) flags(4) checksum(32) [details(detail_column.cpp)] body pad text
 //   version    := 2
-//   flags      := 0
+//   flags      := 1 with details, else 0
 //   checksum   := CRC32C of all other bytes, little-endian
 //   body       := gamma(heartbeats) base dictionary(outcome_dictionary.cpp) parameters heartbeat*
 //   base       := the slot in the middle: 0(1), ms since 2020(40); or 1(1), Unix ms(48)
@@ -140,7 +141,7 @@ class body_reader {
   body_reader(bit_reader& in, const std::function<void(const heartbeat&)>& visit)
       : in_(in), visit_(visit) {}
 
-  void read() {
+  void read(const detail_reader& details) {
     const auto count = in_.take_count(journal_entry_heartbeats_max, heartbeat_width_min);
     base_ = take_base(in_);
     for (const auto& outcome : take_outcomes(in_, outcome_epochs::left_out, count))
@@ -149,8 +150,9 @@ class body_reader {
     read_parameters();
     if (!in_.is_good()) return;
     for (size_t i = 0; i < count; ++i) {
-      const auto* beat = read_heartbeat();
+      auto* beat = read_heartbeat();
       if (beat == nullptr) return;
+      details.fill(i, *beat);
       visit_(*beat);
     }
     if (!in_.is_at_end()) in_.fail();
@@ -166,7 +168,7 @@ class body_reader {
   }
 
   /// Good until the next call; null when the bits are none.
-  const heartbeat* read_heartbeat() {
+  heartbeat* read_heartbeat() {
     rice_reader in(in_);
     const auto gap = in.take(parameters_[numbers]);
     // As unsigned numbers, so that a sum that is wrong wraps around to a slot below 0.
@@ -224,7 +226,8 @@ bool is_recordable(const heartbeat& beat) {
   return beat.monitor.value() != 0 && slot >= 0 && slot <= recordable_slot_ms_max &&
          is_duration_recordable(beat.start_delay) && is_duration_recordable(beat.response_time) &&
          beat.attempt >= 1 && is_known(beat.result) && is_known(beat.reason) &&
-         beat.message.size() <= heartbeat_message_bytes_max;
+         beat.message.size() <= heartbeat_message_bytes_max &&
+         (!beat.certificate || beat.certificate->issuer.size() <= issuer_bytes_max);
 }
 
 void cut_to_recordable(heartbeat& beat) {
@@ -246,6 +249,7 @@ std::string encode_journal_entry(std::span<const heartbeat> heartbeats) {
   const auto sorted = sorted_by_number(heartbeats);
   outcome_dictionary words;
   column_table table(sorted.size());
+  detail_writer details;
   uint32_t previous = 0;
   for (size_t row = 0; row < sorted.size(); ++row) {
     const auto& beat = heartbeats[sorted[row].second];
@@ -254,6 +258,7 @@ std::string encode_journal_entry(std::span<const heartbeat> heartbeats) {
     table.at(response_times, row) = static_cast<uint64_t>(beat.response_time.count());
     table.at(start_delays, row) = static_cast<uint64_t>(beat.start_delay.count());
     table.at(outcomes, row) = words.index_of(outcome_of(beat, epoch()));
+    details.put(static_cast<uint32_t>(row), beat);
     previous = beat.monitor.value();
   }
 
@@ -267,8 +272,10 @@ std::string encode_journal_entry(std::span<const heartbeat> heartbeats) {
   words.put(body, outcome_epochs::left_out);
   put_columns(body, table, columns_for(words.size()));
 
-  std::string entry(1, static_cast<char>(entry_version << flags_width | no_flags));
+  const auto flags = std::ranges::any_of(heartbeats, has_details) ? details_flag : no_flags;
+  std::string entry(1, static_cast<char>(entry_version << flags_width | flags));
   entry.append(checksum_bytes, '\0');
+  if (flags == details_flag) details.append_to(entry);
   body.append_to(entry);
   words.append_text(entry);
   std::string checksum;
@@ -288,9 +295,12 @@ result<void> visit_journal_entry(std::string_view bytes,
   const unsigned version = first >> flags_width;
   const unsigned flags = first & flags_mask;
   if (version < entry_version) return damaged("has no version");
-  if (version > entry_version || flags != no_flags) return newer(version, flags);
-  bit_reader in(bytes.substr(body_at));
-  body_reader(in, visit).read();
+  if (version > entry_version || flags > details_flag) return newer(version, flags);
+  bytes.remove_prefix(body_at);
+  detail_reader details;
+  if (flags == details_flag && !details.take_from(bytes)) return damaged("does not decode");
+  bit_reader in(bytes);
+  body_reader(in, visit).read(details);
   if (!in.is_good()) return damaged("does not decode");
   return {};
 }

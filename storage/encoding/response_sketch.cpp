@@ -88,4 +88,10 @@ std::optional<uint32_t> response_sketch::percentile(unsigned permille) const {
   return middle_of(first_range_ + i);
 }
 
+std::optional<response_sketch::usual_percentiles> response_sketch::percentiles() const {
+  const auto median = percentile(500);
+  if (!median) return {};
+  return usual_percentiles{*median, *percentile(950), *percentile(990)};
+}
+
 }  // namespace statushive::storage

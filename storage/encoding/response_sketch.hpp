@@ -1,5 +1,6 @@
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -33,6 +34,9 @@ class response_sketch {
   /// which may lie a little outside of what was added: whoever knows the smallest and the largest
   /// clamps. Nothing when nothing was added. REQUIRES: permille <= 1000
   [[nodiscard]] std::optional<uint32_t> percentile(unsigned permille) const;
+  /// 50, 95 and 99 %.
+  using usual_percentiles = std::array<uint32_t, 3>;
+  [[nodiscard]] std::optional<usual_percentiles> percentiles() const;
 
   /// Of the ranges from `first_range` on, up to the last that has one.
   [[nodiscard]] const std::vector<uint64_t>& counts() const { return counts_; }

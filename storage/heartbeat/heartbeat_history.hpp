@@ -35,6 +35,8 @@ struct heartbeat_summary {
 struct series_point {
   timestamp from;
   rollup counts;
+  std::optional<response_sketch::usual_percentiles> percentiles = {};
+  std::optional<check_timings> timings = {};  ///< Mean of up and degraded, for steps below a day.
 };
 
 /// Reads of heartbeats and their roll-ups, across memory, and chunks and roll-ups on the disk. A

@@ -42,6 +42,7 @@ namespace statushive::storage {
 //   24 transitions             monitor's number(4) | version(8)     TransitionRecord
 //   25 monitors_by_number      account | number(4)                  monitor; oldest first
 //   26 monitors_by_tag         account | tag 00 | name 00 | monitor   active(1); filtered lists
+//   27 pushes                  monitor                              PushState
 //   30 shards                  shard(2)                             Shard
 //   31 members                 node(8)                              Member
 //   32 join_tokens             token                                admitted node(8), 0 if none yet | JoinToken
@@ -106,6 +107,7 @@ enum class table : uint8_t {
   transitions = 0x24,
   monitors_by_number = 0x25,
   monitors_by_tag = 0x26,
+  pushes = 0x27,
   shards = 0x30,
   members = 0x31,
   join_tokens = 0x32,

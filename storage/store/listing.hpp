@@ -28,7 +28,7 @@ struct monitor_filter {
 };
 
 struct monitor_page {
-  std::vector<monitor> monitors;
+  std::vector<monitor_id> ids;
   uint32_t total = 0;  ///< Of the whole filtered set.
 };
 
@@ -64,6 +64,7 @@ struct monitor_counts {
 struct incident_filter {
   std::optional<incident_status> status;
   std::optional<monitor_id> monitor;  ///< That they affect.
+  bool only_open = false;             ///< In place of a status.
 };
 
 struct incident_page {

@@ -118,6 +118,7 @@ constexpr std::array tables{
                     return value.size() == 1 && end != std::string_view::npos &&
                            ends_with_name_and_id(key.substr(end + 1));
                   }},
+    checked_table{table::pushes, "pushes", is_record_under<id_bytes, push_state>},
     checked_table{table::monitor_counts, "counts of monitors",
                   is_sized<id_bytes, 2 * sizeof(uint32_t)>},
     checked_table{table::transitions, "transitions of monitors",

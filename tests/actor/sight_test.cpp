@@ -160,6 +160,19 @@ BOOST_FIXTURE_TEST_CASE(a_forbidden_address_is_counted_while_it_lasts, several_s
   BOOST_TEST(counters.monitors_forbidden == 0U);
 }
 
+BOOST_AUTO_TEST_CASE(a_node_that_has_reached_nothing_yet_compares_with_its_reference_targets) {
+  actors::sight eyes;
+  eyes.refer_to({"https://reference.example/", "tcp://10.0.0.1:53"});
+  const auto asked = eyes.look(sense::internet, {}, actors::testimony::none, {});
+  BOOST_TEST_REQUIRE(asked.size() == 1U);
+  BOOST_TEST(asked[0].url == "https://reference.example/");
+  checks::check_outcome silence;
+  silence.result = check_result::down;
+  silence.reason = failure_reason::connect_timeout;
+  BOOST_TEST(eyes.learn(sense::internet, silence));
+  BOOST_TEST(eyes.is_blind(sense::internet));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace statushive::tests

@@ -1,5 +1,6 @@
 // What a check costs: CPU time of this process for each plain HTTP check of a server in another
 // process, by address and by name. Usage: check_bench [checks] [in flight]
+#include <algorithm>
 #include <atomic>
 #include <chrono>
 #include <condition_variable>
@@ -10,6 +11,7 @@
 #include <thread>
 
 #include <curl/curl.h>
+#include <netinet/in.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -143,6 +145,62 @@ class load {
   std::unique_ptr<check_engine> engine_;
 };
 
+/// What the kernel takes for a request over a new connection: no check can cost less.
+void measure_system_calls(uint16_t port) {
+  constexpr std::string_view request = "GET /ok HTTP/1.1\r\nConnection: close\r\n\r\n";
+  constexpr int rounds = 200;
+  const sockaddr_in to{AF_INET, htons(port), {htonl(INADDR_LOOPBACK)}, {}};
+  std::array<int, 100> open{};
+  std::array<char, 512> answer{};
+  const auto before = cpu_seconds();
+  for (int round = 0; round < rounds; ++round) {
+    for (int& fd : open) {
+      fd = socket(AF_INET, SOCK_STREAM, 0);
+      if (connect(fd, reinterpret_cast<const sockaddr*>(&to), sizeof to) != 0) std::abort();
+      send(fd, request.data(), request.size(), 0);
+    }
+    for (const int fd : open) {
+      recv(fd, answer.data(), answer.size(), MSG_WAITALL);
+      close(fd);
+    }
+  }
+  std::printf("%-28s %8.1f us CPU/request\n", "five bare system calls",
+              (cpu_seconds() - before) * 1e6 / rounds / open.size());
+}
+
+/// Targets that take the request and never answer, all in flight at once.
+void measure_silence(const std::string& url) {
+  using namespace std::chrono_literals;
+  constexpr size_t count = 10'000;
+  const auto peak_kb = [] {
+    rusage used{};
+    getrusage(RUSAGE_SELF, &used);
+    return static_cast<double>(used.ru_maxrss);
+  };
+  checks::check_request request;
+  request.url = url;
+  check_engine::options settings;
+  settings.per_host_max = count;
+  size_t timed_out = 0;
+  auto latest = 0ms;
+  const auto engine = check_engine::start(
+      settings, address_policy({cidr::parse("127.0.0.1").value()}),
+      [&](const std::vector<check_outcome>& ended) {
+        for (const auto& one : ended) {
+          timed_out += one.reason == failure_reason::response_timeout ? 1U : 0U;
+          latest = std::max(latest, one.queue_time + one.response_time - request.timeout);
+        }
+      });
+  const auto before = peak_kb();
+  for (size_t i = 0; i < count && engine->submit(request); ++i) {
+    if (i % 50 == 0) std::this_thread::sleep_for(10ms);
+  }
+  std::this_thread::sleep_for(request.timeout + 1s);
+  engine->stop();
+  std::printf("%-28s %8zu time-outs %8.1f KB each, late by at most %ld ms\n", "silent", timed_out,
+              (peak_kb() - before) / count, latest.count());
+}
+
 }  // namespace
 }  // namespace statushive::tests
 
@@ -150,9 +208,15 @@ int main(int argument_count, char** arguments) {
   using namespace statushive::tests;
   const size_t checks = argument_count > 1 ? std::strtoul(arguments[1], nullptr, 10) : 40'000;
   const size_t in_flight = argument_count > 2 ? std::strtoul(arguments[2], nullptr, 10) : 100;
+  rlimit files{};
+  getrlimit(RLIMIT_NOFILE, &files);
+  files.rlim_cur = files.rlim_max;
+  setrlimit(RLIMIT_NOFILE, &files);
   const target_process target;  // Before the first thread.
   curl_global_init(CURL_GLOBAL_ALL);
   const auto port = std::to_string(target.at().http);
+  measure_silence("http://127.0.0.1:" + port + "/silent");
+  measure_system_calls(target.at().http);
   load("by address", target.at(), in_flight).run(checks, [&](size_t) {
     return "http://127.0.0.1:" + port + "/ok";
   });

@@ -41,6 +41,7 @@ void add_options(CLI::App& app, store_settings& with) {
   app.add_option("--small-monitors", with.small_monitors, "monitors at 60 s")
       ->capture_default_str();
   app.add_option("--small-hours", with.small_hours, "whole days, in hours")->capture_default_str();
+  app.add_flag("--details", with.has_details, "the small fleet has timings and certificates");
   app.add_option("--large-monitors", with.large_monitors, "monitors at 30 s")
       ->capture_default_str();
   app.add_option("--large-hours", with.large_hours)->capture_default_str();

@@ -12,6 +12,7 @@ namespace statushive::bench {
 struct store_settings {
   uint32_t small_monitors = 10'000;  ///< At 60 s.
   int small_hours = 48;
+  bool has_details = false;
   uint32_t large_monitors = 100'000;  ///< At 30 s.
   int large_hours = 3;
   uint32_t year_monitors = 50;  ///< At 60 s.

@@ -1,15 +1,6 @@
 // From a failing check to the webhook, and how fast a full outbox drains, on one real node.
-import fs from 'node:fs';
-
-import {Rig, eventually} from '../integration/npm/notifications/rig.mjs';
-
-const show = (name, value, unit) => console.log(`  ${name.padEnd(60)}${value.toFixed(1).padStart(11)} ${unit}`);
-
-/// Seconds; proc(5), in ticks of 10 ms.
-function cpuOf(node) {
-  const fields = fs.readFileSync(`/proc/${node.pid}/stat`, 'utf8').split(' ');
-  return (Number(fields[13]) + Number(fields[14])) / 100;
-}
+import {Rig, eventually} from '../integration/npm/rig.mjs';
+import {cpuOf, show} from './report.mjs';
 
 await Rig.play(async (rig) => {
   const count = 300;

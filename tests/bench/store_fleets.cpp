@@ -127,7 +127,8 @@ void report_reads(const site& at, uint32_t monitors) {
 }  // namespace
 
 void measure_small_fleet(const store_settings& with) {
-  const fleet_model::settings fleet{.monitors = with.small_monitors, .period = 60s};
+  const fleet_model::settings fleet{
+      .monitors = with.small_monitors, .period = 60s, .has_details = with.has_details};
   print_heading(title_of(fleet, with.small_hours));
   site at(fleet);
   run_and_report(at, with.small_hours, 20, {});

@@ -52,6 +52,20 @@ set_property(TEST integration/notifications/providers APPEND PROPERTY
              ENVIRONMENT STATUSHIVE_BUILT_IN_TYPES=${CMAKE_SOURCE_DIR}/actors/channels/channels.toml)
 set_tests_properties(integration/notifications/faults PROPERTIES PROCESSORS 3)
 
+foreach(name monitors pushes reasons)
+  statushive_integration_test(checks/${name} ${npm_run} ${npm_packages} ${CMAKE_BINARY_DIR}/tests/checks-${name} checks/${name}.mjs)
+endforeach()
+# It measures time-outs, and needs namespaces.
+set_tests_properties(integration/checks/reasons PROPERTIES RUN_SERIAL ON SKIP_RETURN_CODE 77)
+
+if(STATUSHIVE_DASHBOARD)
+  foreach(name api budgets faults first_minute pure screens-en screens-fr types)
+    string(REGEX REPLACE "^([a-z_]+)-?(.*)" "dashboard/\\1.mjs;\\2" script ${name})
+    statushive_integration_test(dashboard/${name} ${npm_run} ${npm_packages} ${CMAKE_BINARY_DIR}/tests/dashboard-${name} ${script})
+    set_tests_properties(integration/dashboard/${name} PROPERTIES TIMEOUT 900 PROCESSORS 2)
+  endforeach()
+endif()
+
 foreach(name IN LISTS suites_alone)
   set_tests_properties(integration/${name} PROPERTIES RUN_SERIAL ON)
 endforeach()

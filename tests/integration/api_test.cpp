@@ -177,7 +177,7 @@ BOOST_AUTO_TEST_CASE(fields_are_checked_with_name_value_and_range) {
       {{{"name", "n"}, {"url", url}, {"interval_seconds", "sixty"}}, "interval_seconds"},
       {{{"name", "n"}, {"url", url}, {"timeout_ms", 999}}, "timeout_ms"},
       {{{"name", "n"}, {"url", url}, {"expected_status", 600}}, "expected_status"},
-      {{{"name", "n"}, {"url", url}, {"method", "PATCH"}}, "method"},
+      {{{"name", "n"}, {"url", url}, {"method", "TRACE"}}, "method"},
       {{{"name", "n"}, {"url", url}, {"active", "maybe"}}, "active"},
       {{{"name", "n"}, {"url", url}, {"id", "x"}}, "id"},
       {{{"name", "n"}, {"url", url}, {"intervall_seconds", 60}}, "intervall_seconds"},

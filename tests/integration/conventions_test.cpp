@@ -129,7 +129,7 @@ BOOST_AUTO_TEST_CASE(errors_before_routing_are_json_too) {
       {"POST /api/monitors HTTP/1.1\r\n" + host + "Content-Length: 2000000\r\n\r\n", 413,
        "body_too_large"},
       {"GET /nowhere HTTP/1.1\r\n" + host + "\r\n", 404, "not_found"},
-      {"PATCH /api/monitors HTTP/1.1\r\n" + host + "\r\n", 405, "method_not_allowed"},
+      {"PUT /api/monitors HTTP/1.1\r\n" + host + "\r\n", 405, "method_not_allowed"},
   };
   for (const auto& [request, status, code] : refusals) {
     BOOST_TEST_CONTEXT(request.substr(0, 40)) {

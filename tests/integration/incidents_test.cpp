@@ -138,7 +138,7 @@ BOOST_AUTO_TEST_CASE(incidents_are_listed_newest_first_and_counted_with_the_filt
   BOOST_TEST(titles_at(member, "?monitor_id=" + std::string(nothing)).empty());
   BOOST_TEST(
       member.get("/api/incidents?status=investigating&limit=1").json().at("total").as_int64() == 3);
-  expect_error(member.get("/api/incidents?status=open"), 400, "invalid_parameter", "status");
+  expect_error(member.get("/api/incidents?status=closed"), 400, "invalid_parameter", "status");
   expect_error(member.get("/api/incidents?limit=101"), 400, "invalid_parameter", "limit");
 }
 

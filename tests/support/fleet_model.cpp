@@ -110,6 +110,7 @@ heartbeat fleet_model::check(size_t index, int64_t n) {
     fail(one, beat);
   } else {
     answer(one, beat);
+    if (of_.has_details && beat.status_code) add_details(one, beat);
   }
   return beat;
 }
@@ -123,6 +124,17 @@ void fleet_model::answer(const behaviour& one, heartbeat& beat) {
   if (next() % 100 == 0) exponent += 0.7 + 1.6 * uniform();
   const auto ms = std::min(std::exp(exponent), response_ms_max);
   beat.response_time = milliseconds(static_cast<int64_t>(ms));
+}
+
+void fleet_model::add_details(behaviour& one, heartbeat& beat) {
+  const auto part = [&](double share) {
+    return static_cast<uint16_t>(share *
+                                 std::min(std::exp(one.log_median + one.sigma / 2 * normal()),
+                                          2.0 * static_cast<double>(beat.response_time.count())));
+  };
+  beat.timings = one.timings.of({0, part(0.15), part(0.3), part(0.05)}, beat.response_time);
+  beat.certificate = {of_.start + std::chrono::seconds(beat.monitor.value() * 7919),
+                      "Let's Encrypt"};
 }
 
 void fleet_model::fail(const behaviour& one, heartbeat& beat) {

@@ -25,6 +25,9 @@ class fleet_model {
     timestamp start = from_ms(1'700'006'400'000);  ///< A UTC midnight.
     uint64_t seed = 7;
     uint16_t shards = 64;
+    /// Checks that got a status have a certificate, and parts: 15, 30 and 5 % of the median for
+    /// connecting, TLS and transfer, each with half the monitor's sigma. Names are cached.
+    bool has_details = false;
   };
   /// Numbers count from 1; the phases are spread over the period.
   struct member {
@@ -64,6 +67,7 @@ class fleet_model {
     uint32_t node = 0;
     int64_t down_until = 0;  ///< The first slot that is up again.
     outage trouble = outage::refused;
+    steady_timings timings;
   };
 
   uint64_t next();
@@ -73,6 +77,7 @@ class fleet_model {
   [[nodiscard]] behaviour make_behaviour(const member& of);
   void maybe_break(behaviour& one, int64_t n);
   void answer(const behaviour& one, heartbeat& beat);
+  void add_details(behaviour& one, heartbeat& beat);
   void fail(const behaviour& one, heartbeat& beat);
 
   settings of_;

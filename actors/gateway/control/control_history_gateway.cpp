@@ -40,12 +40,15 @@ measured_span measured(const rollup& counts) {
 }
 
 /// Nothing beyond what was measured: the sketch tells the middle of a range of times.
-/// REQUIRES: the span has response times
-std::optional<uint32_t> percentile(const storage::response_sketch& responses, unsigned permille,
-                                   const measured_span& span) {
-  const auto found = responses.percentile(permille);
-  if (!found) return {};
-  return std::clamp(*found, *span.response_ms_min, *span.response_ms_max);
+void add_percentiles(measured_span& to,
+                     const std::optional<storage::response_sketch::usual_percentiles>& found) {
+  if (!found || !to.response_ms_average) return;
+  const auto inside = [&](uint32_t ms) {
+    return std::clamp(ms, *to.response_ms_min, *to.response_ms_max);
+  };
+  to.response_ms_p50 = inside((*found)[0]);
+  to.response_ms_p95 = inside((*found)[1]);
+  to.response_ms_p99 = inside((*found)[2]);
 }
 
 /// REQUIRES: at most one more than `limit`, which tells that there are more.
@@ -79,6 +82,22 @@ result<slot_range> wanted_slots(const heartbeat_query& query, timestamp oldest) 
   return slots;
 }
 
+recent_checks summed_up(const std::vector<heartbeat>& newest_first) {
+  recent_checks found;
+  mean_timings mean;
+  int count = 0;
+  for (const auto& beat : newest_first) {
+    if (!found.certificate) found.certificate = beat.certificate;
+    if (!beat.timings || beat.result == check_result::down) continue;
+    mean.add(beat.timings);
+    found.response_time += beat.response_time;
+    ++count;
+  }
+  found.timings = mean.value();
+  found.response_time /= std::max(count, 1);
+  return found;
+}
+
 result<window_statistics> measured_window(const heartbeat_history& history, monitor_number number,
                                           std::chrono::hours window, const window_hours& span,
                                           const std::vector<transition_record>& newest_first) {
@@ -89,28 +108,37 @@ result<window_statistics> measured_window(const heartbeat_history& history, moni
   const auto down = downtime_of(newest_first, span.from, span.to);
   found.downtime = std::chrono::floor<std::chrono::seconds>(down.total);
   found.incidents = down.incidents;
+  found.failures = failures_of(newest_first, span.from, span.to);
   if (!span.hours) return found;
   const auto counts = history.counts(number, span.to, *span.hours);
   if (!counts) return counts.failure();
   found.measured = measured(*counts);
+  const auto latest =
+      history.newest({number, span.to, {.from = span.from}}, recent_checks::count_max);
+  if (!latest) return latest.failure();
+  found.recent = summed_up(*latest);
   if (!found.measured.response_ms_average) return found;
   const auto responses = history.responses(number, span.to, *span.hours);
   if (!responses) return responses.failure();
-  found.response_ms_p50 = percentile(*responses, 500, found.measured);
-  found.response_ms_p95 = percentile(*responses, 950, found.measured);
-  found.response_ms_p99 = percentile(*responses, 990, found.measured);
+  add_percentiles(found.measured, responses->percentiles());
   return found;
 }
 
-result<monitor_series> points(const heartbeat_history& history,
+result<monitor_series> points(const storage::table_reader& state, const heartbeat_history& history,
                               const heartbeat_history::question& asked, std::chrono::seconds step) {
   monitor_series found{asked.slots.from, asked.slots.to, step, {}};
   if (asked.slots.from >= asked.slots.to) return found;
   const auto read = history.series(asked, step);
   if (!read) return read.failure();
   found.points.reserve(read->size());
-  for (const auto& one : *read)
-    found.points.push_back({one.from, measured(one.counts)});
+  const auto changes = transitions_of(state, asked.monitor, storage::transitions_per_monitor_max);
+  if (!changes) return changes.failure();
+  for (const auto& one : *read) {
+    const auto down = downtime_of(*changes, one.from, std::min(one.from + step, asked.now));
+    found.points.push_back({one.from, measured(one.counts),
+                            std::chrono::floor<std::chrono::seconds>(down.total), one.timings});
+    add_percentiles(found.points.back().measured, one.percentiles);
+  }
   return found;
 }
 
@@ -182,8 +210,8 @@ void control_history_gateway::series(const caller& who, const monitor_id& id,
   const auto range = range_of_series(query, about->oldest, about->now);
   if (!range) return answer(range.failure());
   const heartbeat_history::question asked{about->number, about->now, range->slots, true};
-  const auto read = [history = about->from.history, asked, step = range->step] {
-    return points(*history, asked, step);
+  const auto read = [this, history = about->from.history, asked, step = range->step] {
+    return points(services_.control.view(), *history, asked, step);
   };
   // Whole days come from roll-ups.
   const bool is_short = range->step >= std::chrono::days(1) || asked.slots.from >= asked.slots.to;

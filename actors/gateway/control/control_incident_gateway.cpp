@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "actors/gateway/control/ownership.hpp"
+#include "actors/gateway/history/incident_timeline.hpp"
 #include "actors/gateway/list_bounds.hpp"
 #include "actors/gateway/proposals/repetition.hpp"
 #include "actors/gateway/refusals.hpp"
@@ -46,8 +47,8 @@ void control_incident_gateway::list(const caller& who, const incident_query& que
   if (auto sound = check_page(query.limit, incident_list_limit_max, query.offset); !sound) {
     return answer(sound.failure());
   }
-  // Those of a monitor are counted one by one.
-  const bool is_short = query.offset <= short_walk_rows_max && !query.monitor;
+  // Those of a monitor, and the open ones, are counted one by one.
+  const bool is_short = query.offset <= short_walk_rows_max && !query.monitor && !query.only_open;
   if (is_short) return answer(page(who.account, query));
   read_later(services_, who.account, std::move(answer),
              [this, account = who.account, query] { return page(account, query); });
@@ -102,6 +103,24 @@ void control_incident_gateway::add_update(const caller& who, const incident_id& 
                              told_to(std::move(answer), decode<incident_report>));
 }
 
+void control_incident_gateway::timeline(const caller& who, const incident_id& id,
+                                        reply<std::vector<timeline_entry>> answer) {
+  const auto own = owned(find_incident(services_.control.view(), id), who, "incident", id);
+  if (!own) return answer(own.failure());
+  read_later(services_, who.account, std::move(answer), [this, id] {
+    const auto whole = report(id);
+    return whole ? timeline_of(services_.control.view(), *whole) : whole.failure();
+  });
+}
+
+void control_incident_gateway::merge(const caller& who, const incident_id& id,
+                                     std::vector<incident_id> others, reply<incident> answer) {
+  if (services_.is_stopping) return answer(refused_stopping());
+  if (const auto subject = changeable(who, id); !subject) return answer(subject.failure());
+  services_.proposer.propose(who, merge_incidents{id, std::move(others)},
+                             told_to(std::move(answer), decode<incident>));
+}
+
 bool control_incident_gateway::is_hidden(const incident& which) const {
   if (!which.spec.page.is_nil()) return false;
   const auto state = services_.control.view();
@@ -123,8 +142,9 @@ result<incident_report> control_incident_gateway::report(const incident_id& id) 
 
 result<incident_list> control_incident_gateway::page(const account_id& account,
                                                      const incident_query& query) const {
-  auto found = list_incidents(services_.control.view(), account, {query.status, query.monitor},
-                              {query.limit, query.offset});
+  auto found =
+      list_incidents(services_.control.view(), account,
+                     {query.status, query.monitor, query.only_open}, {query.limit, query.offset});
   if (!found) return found.failure();
   return incident_list{std::move(found->incidents), found->total};
 }

@@ -21,6 +21,10 @@ class control_incident_gateway final : public incident_gateway {
   void remove(const caller& who, const incident_id& id, reply<void> answer) override;
   void add_update(const caller& who, const incident_id& id, incident_note note,
                   reply<incident_report> answer) override;
+  void timeline(const caller& who, const incident_id& id,
+                reply<std::vector<timeline_entry>> answer) override;
+  void merge(const caller& who, const incident_id& id, std::vector<incident_id> others,
+             reply<incident> answer) override;
   [[nodiscard]] bool is_hidden(const incident& which) const override;
 
  private:

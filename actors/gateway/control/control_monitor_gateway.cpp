@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "actors/gateway/checks/check_secrets.hpp"
 #include "actors/gateway/history/latest_heartbeats.hpp"
 #include "actors/gateway/history/monitor_access.hpp"
 #include "actors/gateway/list_bounds.hpp"
@@ -9,45 +10,16 @@
 #include "actors/gateway/refusals.hpp"
 #include "cluster/control/control_plane.hpp"
 #include "cluster/reading/heartbeat_readers.hpp"
-#include "proto/model/checks/check_types.hpp"
-#include "proto/vocabulary/network.hpp"
 #include "storage/heartbeat/heartbeat_history.hpp"
-#include "storage/store/cluster/settings_store.hpp"
 #include "storage/store/monitors/monitor_store.hpp"
 
 namespace statushive {
 namespace {
 
 using storage::heartbeat_history;
-using storage::table_reader;
 
-/// How the address policy calls the addresses that hand out a machine's credentials.
-constexpr std::string_view cloud_metadata = "cloud metadata";
 /// What `uptime_30d` and `avg_response_ms` look back on.
 constexpr std::chrono::hours statistics_window{30 * 24};
-
-/// What an administrator runs to open the address. It replaces the setting, so it has all of it.
-std::string opening_command(const std::vector<cidr>& open, const ip_address& address) {
-  std::string command = "an administrator can open it: statushivectl settings set allow_targets ";
-  for (const auto& range : open)
-    command += range.str() + ',';
-  return command + address.str();
-}
-
-/// Whether the operator lets it be watched. Asked about new targets only: one that was admitted
-/// before stays admitted when a range is withdrawn; checks then fail and say so.
-result<void> check_target(const table_reader& state, const monitor_spec& spec) {
-  const auto settings = current_settings(state);
-  if (!settings) return settings.failure();
-  const auto& open = settings->allow_targets;
-  const address_policy policy(open);
-  auto checked = validate_target(spec, policy);
-  const auto target = target_of(spec.type, spec.url);
-  if (checked || !target || !target->literal) return checked;
-  // Nobody should open these by copying a line.
-  if (policy.refusal(*target->literal) == cloud_metadata) return checked;
-  return error(checked.failure()).hinting(opening_command(open, *target->literal));
-}
 
 result<monitor_details> details(monitor subject, const heartbeat_history& history, timestamp now) {
   auto summary = history.summary(subject.number, now, now - statistics_window);
@@ -65,7 +37,7 @@ result<monitor_details> details(monitor subject, const heartbeat_history& histor
 
 control_monitor_gateway::control_monitor_gateway(const gateway_services& shared,
                                                  const cluster::heartbeat_readers& heartbeats)
-    : services_(shared), heartbeats_(heartbeats) {}
+    : services_(shared), heartbeats_(heartbeats), cache_(shared.control) {}
 
 void control_monitor_gateway::list(const caller& who, const monitor_query& query,
                                    reply<monitor_list> answer) {
@@ -73,7 +45,8 @@ void control_monitor_gateway::list(const caller& who, const monitor_query& query
   if (auto sound = check_page(query.limit, monitor_list_limit_max, query.offset); !sound) {
     return answer(sound.failure());
   }
-  if (query.offset <= short_walk_rows_max) return page(who.account, query, std::move(answer));
+  if (query.offset <= short_walk_rows_max && !query.is_search())
+    return page(who.account, query, std::move(answer));
   services_.long_reads.submit(who.account, [this, account = who.account, query,
                                             answer = std::move(answer)](const result<void>& turn) {
     if (!turn) return answer(turn.failure());
@@ -109,7 +82,7 @@ void control_monitor_gateway::create(const caller& who, monitor_draft draft,
 void control_monitor_gateway::update(const caller& who, const monitor_id& id, monitor_patch patch,
                                      reply<monitor_overview> answer) {
   if (services_.is_stopping) return answer(refused_stopping());
-  if (auto sound = check_patch(who, id, patch); !sound) return answer(sound.failure());
+  if (auto sound = admit(who, id, patch); !sound) return answer(sound.failure());
   patch.forget(&monitor_spec::type);  // It is as it was, and no command has it.
   services_.proposer.propose(who, update_monitor{id, std::move(patch)},
                              overview_to(std::move(answer)));
@@ -123,15 +96,18 @@ void control_monitor_gateway::remove(const caller& who, const monitor_id& id, re
 
 void control_monitor_gateway::page(const account_id& account, const monitor_query& query,
                                    reply<monitor_list> answer) const {
-  auto found = list_monitors(services_.control.view(), account,
-                             {query.active, query.tag, query.name}, {query.limit, query.offset});
+  const auto found = cache_.list(account, query);
   if (!found) return answer(found.failure());
-  add_latest(heartbeats_, std::move(found->monitors),
-             [total = found->total,
-              answer = std::move(answer)](result<std::vector<monitor_overview>> shown) {
-               if (!shown) return answer(shown.failure());
-               answer(monitor_list{*std::move(shown), total});
-             });
+  heartbeats_.latest_of(
+      values_of((*found)->monitors), 0, [listed = *found, answer = std::move(answer)](auto latest) {
+        monitor_list shown{std::vector<monitor_overview>(latest.size()), listed->total};
+        for (size_t i = 0; i < latest.size(); ++i) {
+          shown.monitors[i].monitor = listed->monitors[i]->value();
+          shown.monitors[i].latest = std::move(latest[i].beat);
+          shown.monitors[i].is_stale = latest[i].is_away;
+        }
+        answer(std::move(shown));
+      });
 }
 
 /// The spec to create, checked.
@@ -139,7 +115,8 @@ result<monitor_spec> control_monitor_gateway::complete(const caller& who,
                                                        monitor_draft draft) const {
   if (auto allowed = require_role(who, role::editor); !allowed) return allowed.failure();
   if (!draft.has_interval) draft.spec.interval = default_interval_of(who.plan);
-  if (auto sound = validate(draft.spec); !sound) return sound.failure();
+  if (auto sound = admit_spec(draft.spec, services_.key, services_.random); !sound)
+    return sound.failure();
   const auto now = services_.control.view();
   const auto is_made = is_repetition(now, who, services_.time.now());
   if (!is_made) return is_made.failure();
@@ -150,8 +127,8 @@ result<monitor_spec> control_monitor_gateway::complete(const caller& who,
   return std::move(draft.spec);
 }
 
-result<void> control_monitor_gateway::check_patch(const caller& who, const monitor_id& id,
-                                                  const monitor_patch& patch) const {
+result<void> control_monitor_gateway::admit(const caller& who, const monitor_id& id,
+                                            monitor_patch& patch) const {
   if (auto allowed = require_role(who, role::editor); !allowed) return allowed;
   const auto now = services_.control.view();
   auto subject = owned_monitor(now, who, id);
@@ -163,7 +140,8 @@ result<void> control_monitor_gateway::check_patch(const caller& who, const monit
                                      std::string(name_of(merged.type)))
         .hinting("create another monitor");
   }
-  if (auto sound = validate(merged); !sound) return sound;
+  if (auto sound = admit_patch(patch, subject->spec, services_.key, services_.random); !sound)
+    return sound;
   if (merged.url != subject->spec.url) {
     if (auto allowed = check_target(now, merged); !allowed) return allowed;
   }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/gateway/control/gateway_services.hpp"
+#include "actors/gateway/fleet/monitor_cache.hpp"
 #include "actors/gateway/monitor_gateway.hpp"
 
 namespace statushive::cluster {
@@ -26,17 +27,20 @@ class control_monitor_gateway final : public monitor_gateway {
               reply<monitor_overview> answer) override;
   void remove(const caller& who, const monitor_id& id, reply<void> answer) override;
 
+  [[nodiscard]] const monitor_cache& cache() const { return cache_; }
+
  private:
   void page(const account_id& account, const monitor_query& query,
             reply<monitor_list> answer) const;
   [[nodiscard]] result<monitor_spec> complete(const caller& who, monitor_draft draft) const;
-  [[nodiscard]] result<void> check_patch(const caller& who, const monitor_id& id,
-                                         const monitor_patch& patch) const;
+  [[nodiscard]] result<void> admit(const caller& who, const monitor_id& id,
+                                   monitor_patch& patch) const;
   [[nodiscard]] result<void> check_removal(const caller& who, const monitor_id& id) const;
   [[nodiscard]] command_proposer::done overview_to(reply<monitor_overview> answer) const;
 
   const gateway_services services_;
   const cluster::heartbeat_readers& heartbeats_;
+  const monitor_cache cache_;
 };
 
 }  // namespace statushive

@@ -69,6 +69,11 @@ void control_public_page_gateway::follow(const std::string& slug, const page_vis
        });
 }
 
+bool control_public_page_gateway::has_domain(const std::string& host) const {
+  const auto row = services_.control.view().find(storage::table::status_pages_by_domain, host);
+  return !row || row->has_value();
+}
+
 result<status_page_spec> control_public_page_gateway::cover(const page_name& which) const {
   const auto page = stored(which);
   if (!page) return page.failure();

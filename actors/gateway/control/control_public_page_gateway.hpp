@@ -26,6 +26,7 @@ class control_public_page_gateway final : public public_page_gateway {
   void show(const page_name& which, const page_visitor& who, reply<shared_page> answer) override;
   void follow(const std::string& slug, const page_visitor& who, std::optional<event_position> after,
               reply<page_stream> answer) override;
+  [[nodiscard]] bool has_domain(const std::string& host) const override;
   [[nodiscard]] result<status_page_spec> cover(const page_name& which) const override;
   void show_monitor(const monitor_id& which, reply<shared_page> answer) override;
   void enter(const std::string& slug, const std::string& password,

@@ -6,8 +6,10 @@
 #include "actors/gateway/identity/access_token.hpp"
 #include "actors/gateway/identity/password_hasher.hpp"
 #include "actors/gateway/identity/secret_text.hpp"
+#include "actors/gateway/identity/sign_in_code.hpp"
 #include "actors/gateway/refusals.hpp"
 #include "cluster/control/control_plane.hpp"
+#include "cluster/identity/secret_comparison.hpp"
 #include "storage/store/accounts/account_store.hpp"
 #include "storage/store/accounts/session_store.hpp"
 #include "storage/store/accounts/user_rows.hpp"
@@ -126,6 +128,24 @@ void control_session_gateway::refresh(const std::string& text, const std::string
                                if (!outcome) return answer(outcome.failure());
                                answer(std::move(grant));
                              });
+}
+
+result<token_grant> control_session_gateway::resume(std::string_view text) const {
+  if (services_.is_stopping) return refused_stopping();
+  const auto presented = refresh_token::parse(text);
+  if (!presented) return presented.failure();
+  const auto session = find_session(services_.control.view(), presented->session);
+  if (!session) return session.failure();
+  if (!*session || !is_same_secret((*session)->token_hash, presented->hash()))
+    return invalid_refresh_token();
+  auto owner = owner_of(*presented);
+  if (!owner) return owner.failure();
+  return grant_for(*std::move(owner), *presented);
+}
+
+result<caller> control_session_gateway::invited(std::string_view sign_in_code) const {
+  return holder_of_code(sign_in_code, services_.control.view(), services_.key,
+                        services_.time.now());
 }
 
 result<caller> control_session_gateway::identify(std::string_view token) const {

@@ -30,6 +30,8 @@ class control_session_gateway final : public session_gateway {
               const std::string& source_address, reply<token_grant> answer) override;
   void refresh(const std::string& refresh_token, const std::string& source_address,
                reply<token_grant> answer) override;
+  [[nodiscard]] result<token_grant> resume(std::string_view refresh_token) const override;
+  [[nodiscard]] result<caller> invited(std::string_view sign_in_code) const override;
   [[nodiscard]] result<caller> identify(std::string_view token) const override;
   [[nodiscard]] result<std::vector<std::string>> token_keys() const override;
   void log_out(const caller& who, logout_scope which, reply<void> answer) override;

@@ -5,9 +5,12 @@
 
 #include "actors/gateway/control/ownership.hpp"
 #include "actors/gateway/history/latest_heartbeats.hpp"
+#include "actors/gateway/history/monitor_access.hpp"
 #include "actors/gateway/identity/password_hasher.hpp"
 #include "actors/gateway/identity/secret_text.hpp"
+#include "actors/gateway/identity/ticket.hpp"
 #include "actors/gateway/list_bounds.hpp"
+#include "actors/gateway/node_hooks.hpp"
 #include "actors/gateway/pages/page_arrangement.hpp"
 #include "actors/gateway/pages/page_picture.hpp"
 #include "actors/gateway/refusals.hpp"
@@ -25,6 +28,7 @@ using storage::table_reader;
 /// the same slug at once, each gets one.
 constexpr int tries_max = 32;
 constexpr uint32_t small_numbers_max = 9;
+constexpr std::string_view draft_purpose = "statushive page draft";
 
 bool failed_with(const command_result& outcome, std::string_view reason) {
   return !outcome && outcome.failure().reason() == reason;
@@ -112,6 +116,33 @@ void control_status_page_gateway::update(const caller& who, const status_page_id
   begin(who, id, std::move(wanted), std::move(answer));
 }
 
+result<page_draft> control_status_page_gateway::draft(const caller& who, const status_page_id& id,
+                                                      status_page_changes wanted) const {
+  auto page = existing(who, id);
+  if (!page) return page.failure();
+  change asked{who, id, std::move(wanted), {}};
+  auto spec = prepare(asked);
+  if (!spec) return spec.failure();
+  const auto state = services_.control.view();
+  for (const auto& shown : spec->monitors) {
+    if (const auto own = owned_monitor(state, who, shown.id); !own)
+      return error(own.failure()).at("monitor_ids");
+  }
+  page->spec = *std::move(spec);
+  page->spec.password_hash.clear();
+  const ticket<status_page> made{*std::move(page), services_.time.now() + page_draft_life};
+  return page_draft{made.str(services_.key, draft_purpose), made.expires_at};
+}
+
+void control_status_page_gateway::preview(const std::string& token, reply<public_page> answer) {
+  const auto page =
+      ticket<status_page>::read(token, services_.key, draft_purpose, services_.time.now());
+  if (!page)
+    return answer(error(errc::not_found, "not_found", "the draft has expired, or is none"));
+  read_later(services_.peer_reads, page->account, std::move(answer),
+             [this, page] { return services_.hooks->view_draft(*page); });
+}
+
 void control_status_page_gateway::remove(const caller& who, const status_page_id& id,
                                          reply<void> answer) {
   if (services_.is_stopping) return answer(refused_stopping());
@@ -148,9 +179,9 @@ void control_status_page_gateway::begin(const caller& who, const status_page_id&
   });
 }
 
-/// Checks what is asked for, and reads the logo.
-result<void> control_status_page_gateway::prepare(change& asked) const {
-  if (auto allowed = require_role(asked.who, role::editor); !allowed) return allowed;
+/// Checks what is asked for, and reads the logo. Answers what the page would be.
+result<status_page_spec> control_status_page_gateway::prepare(change& asked) const {
+  if (auto allowed = require_role(asked.who, role::editor); !allowed) return allowed.failure();
   status_page_spec present;
   if (!asked.id.is_nil()) {
     auto subject = existing(asked.who, asked.id);
@@ -158,7 +189,7 @@ result<void> control_status_page_gateway::prepare(change& asked) const {
     present = std::move(subject->spec);
   }
   auto& patch = asked.wanted.patch;
-  if (auto read = read_logo(asked.wanted); !read) return read;
+  if (auto read = read_logo(asked.wanted); !read) return read.failure();
   const auto* zone = patch.find(&status_page_spec::time_zone);
   if (zone != nullptr && !is_time_zone(*zone)) {
     return invalid_field("time_zone", "is \"" + *zone +
@@ -166,15 +197,16 @@ result<void> control_status_page_gateway::prepare(change& asked) const {
                                           "as Europe/Paris");
   }
   if (asked.has_new_password()) {
-    if (auto sound = validate_password(*asked.wanted.password); !sound) return sound;
+    if (auto sound = validate_password(*asked.wanted.password); !sound) return sound.failure();
   } else if (asked.wanted.password) {
     patch[&status_page_spec::password_hash] = "";
   }
   auto merged = patch;
-  if (auto sound = arrange(present.monitors, asked.wanted, merged); !sound) return sound;
+  if (auto sound = arrange(present.monitors, asked.wanted, merged); !sound) return sound.failure();
   auto spec = merged.applied_to(std::move(present));
   if (asked.id.is_nil() && !patch.find(&status_page_spec::slug)) spec.slug = slug_from(spec.name);
-  return validate(spec);
+  if (auto sound = validate(spec); !sound) return sound.failure();
+  return spec;
 }
 
 /// `base`, or that with a number that no page has yet. Small ones are tried first; then any, so

@@ -28,6 +28,9 @@ class control_status_page_gateway final : public status_page_gateway {
   void create(const caller& who, status_page_changes wanted, reply<status_page> answer) override;
   void update(const caller& who, const status_page_id& id, status_page_changes wanted,
               reply<status_page> answer) override;
+  [[nodiscard]] result<page_draft> draft(const caller& who, const status_page_id& id,
+                                         status_page_changes wanted) const override;
+  void preview(const std::string& token, reply<public_page> answer) override;
   void remove(const caller& who, const status_page_id& id, reply<void> answer) override;
 
  private:
@@ -39,7 +42,7 @@ class control_status_page_gateway final : public status_page_gateway {
   [[nodiscard]] result<status_page> existing(const caller& who, const status_page_id& id) const;
   void begin(const caller& who, const status_page_id& id, status_page_changes wanted,
              reply<status_page> answer);
-  [[nodiscard]] result<void> prepare(change& asked) const;
+  [[nodiscard]] result<status_page_spec> prepare(change& asked) const;
   [[nodiscard]] result<std::string> free_slug(const std::string& base) const;
   void propose(const shared_change& asked);
   [[nodiscard]] result<void> propose_creation(const shared_change& asked);

@@ -65,6 +65,12 @@ void control_user_gateway::list(const caller& who, const user_query& query,
   read_later(services_, who.account, std::move(answer), [this, query] { return page(query); });
 }
 
+void control_user_gateway::team(const caller& who, reply<user_list> answer) {
+  read_later(services_, who.account, std::move(answer), [this, account = who.account] {
+    return page({account, users_per_account_max, 0});
+  });
+}
+
 void control_user_gateway::show(const caller& who, const user_id& id, reply<profile> answer) {
   if (services_.is_stopping) return answer(refused_stopping());
   answer(existing(who, id));

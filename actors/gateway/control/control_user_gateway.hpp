@@ -15,6 +15,7 @@ class control_user_gateway final : public user_gateway {
   explicit control_user_gateway(const gateway_services& shared);
 
   void list(const caller& who, const user_query& query, reply<user_list> answer) override;
+  void team(const caller& who, reply<user_list> answer) override;
   void show(const caller& who, const user_id& id, reply<profile> answer) override;
   void create(const caller& who, user_draft draft, reply<profile> answer) override;
   void update(const caller& who, const user_id& id, user_changes changes,

@@ -17,6 +17,8 @@ class notifier;
 
 namespace statushive {
 
+struct node_hooks;
+
 /// What the gateways of a node share. Owned by `gateways`, which ends after them all; copied
 /// freely.
 struct gateway_services {
@@ -33,6 +35,7 @@ struct gateway_services {
   job_thread& peer_reads;
   const std::atomic<bool>& is_stopping;  ///< Then every call is answered with refused_stopping().
   notify::notifier* notifier = nullptr;  ///< For the gateways of channels and notifications.
+  const node_hooks* hooks = nullptr;     ///< For previews and for the vantage gateway.
 };
 
 /// Answers with what `read()` gives, or why it had no turn.

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "actors/gateway/history/state_spans.hpp"
+
 namespace statushive {
 
 downtime downtime_of(const std::vector<transition_record>& newest_first, timestamp from,
@@ -17,6 +19,21 @@ downtime downtime_of(const std::vector<transition_record>& newest_first, timesta
     end = std::min(end, one.at);
     if (end <= from) break;
   }
+  return found;
+}
+
+std::vector<failure_count> failures_of(const std::vector<transition_record>& newest_first,
+                                       timestamp from, timestamp to) {
+  std::vector<failure_count> found;
+  for (const auto& span : spans_of(newest_first)) {
+    const auto length = span.overlap(from, to);
+    if (span.state != monitor_state::down || length.count() == 0) continue;
+    auto same = std::ranges::find(found, span.reason, &failure_count::reason);
+    if (same == found.end()) same = found.insert(same, {span.reason, 0, {}, span.from});
+    ++same->outages;
+    same->downtime += std::chrono::round<std::chrono::seconds>(length);
+  }
+  std::ranges::stable_sort(found, std::greater(), &failure_count::downtime);
   return found;
 }
 

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "actors/gateway/history_gateway.hpp"
 #include "proto/model/transition.hpp"
 
 namespace statushive {
@@ -21,5 +22,9 @@ struct downtime {
 /// clock stepped back, time is not counted twice.
 [[nodiscard]] downtime downtime_of(const std::vector<transition_record>& newest_first,
                                    timestamp from, timestamp to);
+
+/// The same for each reason, the longest first.
+[[nodiscard]] std::vector<failure_count> failures_of(
+    const std::vector<transition_record>& newest_first, timestamp from, timestamp to);
 
 }  // namespace statushive

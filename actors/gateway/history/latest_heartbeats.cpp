@@ -14,8 +14,7 @@ void add_latest(const cluster::heartbeat_readers& heartbeats, std::vector<monito
     std::vector<monitor_overview> overviews;
     overviews.reserve(shown->size());
     for (size_t i = 0; i < shown->size(); ++i) {
-      auto& [beat, is_away] = latest[i];
-      overviews.push_back({std::move((*shown)[i]), std::move(beat), is_away});
+      overviews.push_back({std::move((*shown)[i]), std::move(latest[i].beat), latest[i].is_away});
     }
     answer(std::move(overviews));
   });

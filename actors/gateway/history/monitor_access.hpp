@@ -19,4 +19,9 @@ namespace statushive {
 [[nodiscard]] result<timestamp> oldest_shown_to(const storage::table_reader& state,
                                                 const caller& who, timestamp now);
 
+/// Whether the operator lets it be watched. Asked about new targets only: one that was admitted
+/// before stays admitted when a range is withdrawn; checks then fail and say so.
+[[nodiscard]] result<void> check_target(const storage::table_reader& state,
+                                        const monitor_spec& spec);
+
 }  // namespace statushive

@@ -15,9 +15,13 @@ result<node_names> node_names::at(const storage::table_reader& state) {
   return known;
 }
 
+std::string node_names::of(node_id node) const {
+  const auto name = names_.find(node);
+  return name == names_.end() ? node.str() : name->second;
+}
+
 shown_heartbeat node_names::shown(heartbeat beat) const {
-  const auto name = names_.find(beat.node);
-  auto text = name == names_.end() ? beat.node.str() : name->second;
+  auto text = of(beat.node);
   return {std::move(beat), std::move(text)};
 }
 

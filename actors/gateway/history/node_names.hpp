@@ -19,7 +19,9 @@ class node_names {
  public:
   [[nodiscard]] static result<node_names> at(const storage::table_reader& state);
 
-  /// With the name of the node that checked, or its id where it is no member any more.
+  /// Its id where it is no member any more.
+  [[nodiscard]] std::string of(node_id node) const;
+  /// With the name of the node that checked.
   [[nodiscard]] shown_heartbeat shown(heartbeat beat) const;
   [[nodiscard]] std::vector<shown_heartbeat> shown(std::vector<heartbeat> beats) const;
 

@@ -94,6 +94,23 @@ void add_references(CLI::App& to, const field& about, const std::shared_ptr<json
       ->allow_extra_args(false);
 }
 
+/// In place of `-`: a line, or all of the input for a field of several.
+result<void> read_secret(const console& io, const field& about, json::value& into) {
+  if (into != "-") return {};
+  if (about.form == text_form::lines && !io.is_interactive) {
+    std::string text(static_cast<size_t>(about.high) + 1, '\0');
+    text.resize(static_cast<size_t>(io.in.read(text.data(), std::ssize(text)).gcount()));
+    if (!is_utf8(text)) return invalid_field(std::string(about.name), "is no text in UTF-8");
+    into = trimmed(text);
+    return {};
+  }
+  const auto line =
+      io.is_interactive ? io.ask_hidden(std::string(about.name) + ": ") : read_line(io.in, 8192);
+  if (!line) return line.failure();
+  into = *line;
+  return {};
+}
+
 }  // namespace
 
 std::vector<const field*> named_fields(const record& of, std::span<const std::string_view> but) {
@@ -122,7 +139,7 @@ std::shared_ptr<json::object> add_fields(CLI::App& to, const std::vector<const f
         [body, about](const std::string& text) {
           (*body)[about->name] = typed_value(*about, text);
         },
-        meaning_of(about->meaning) +
+        meaning_of(about->meaning) + (about->is_secret ? "; - reads it from the input" : "") +
             (about->form == text_form::exact ? R"(; knows \r \n \t \\)" : ""));
     option->required(is_argument)->type_name(about->type == field_type::list ? "TEXT,..." : "TEXT");
     if (about->element == field_type::object) option->type_name("JSON");
@@ -141,16 +158,17 @@ std::shared_ptr<json::object> add_fields(CLI::App& to, const std::vector<const f
   return body;
 }
 
-result<void> read_secrets(const console& io, json::object& body) {
+result<void> read_secrets(const console& io, json::object& body,
+                          const std::vector<const field*>& fields) {
   for (auto& member : body) {
     if (!member.value().is_object()) continue;
     for (auto& one : member.value().get_object()) {
-      if (one.value() != "-") continue;
-      const auto line =
-          io.is_interactive ? io.ask_hidden(std::string(one.key()) + ": ") : read_line(io.in, 8192);
-      if (!line) return line.failure();
-      one.value() = *line;
+      if (auto read = read_secret(io, {.name = one.key()}, one.value()); !read) return read;
     }
+  }
+  for (const auto* about : fields) {
+    if (!about->is_secret || !body.contains(about->name)) continue;
+    if (auto read = read_secret(io, *about, body[about->name]); !read) return read;
   }
   return {};
 }

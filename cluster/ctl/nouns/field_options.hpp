@@ -30,7 +30,8 @@ enum class choice_judge : uint8_t { command_line, server };
 
 /// Reads each value of `--set NAME=-`, which must not stand in a shell's history: at the terminal,
 /// or a line of the input.
-[[nodiscard]] result<void> read_secrets(const console& io, boost::json::object& body);
+[[nodiscard]] result<void> read_secrets(const console& io, boost::json::object& body,
+                                        const std::vector<const field*>& fields = {});
 
 /// `expected status`
 [[nodiscard]] std::string label_of(const field& about);

@@ -127,8 +127,10 @@ result<void> acknowledge(context& with, const std::string& id, bool is_withdrawn
 void add_list(CLI::App& to, const choose_verb& choose) {
   auto* list = add_verb(to, "list", "List incidents, newest first");
   const auto wanted = std::make_shared<list_arguments>();
+  auto statuses = incident_status_names();
+  statuses.emplace_back("open");
   expect_one_of(*list->add_option("--status", wanted->status, "Only those with this status"),
-                incident_status_names());
+                statuses);
   list->add_option("--monitor", wanted->monitor, "Only those that affect this monitor")
       ->type_name("ID");
   add_paging(*list, wanted->page);
@@ -220,6 +222,44 @@ void add_acknowledge(CLI::App& to, const choose_verb& choose) {
   });
 }
 
+std::string render_timeline(const json::object& answer) {
+  table all({{"TIME"}, {"WHAT"}, {"WHO"}, {"STATE"}, {"TEXT"}});
+  for (const auto* one : objects_of(answer, "entries")) {
+    all.add({text_of(*one, "at"), text_of(*one, "type"), text_of(*one, "subject"),
+             text_of(*one, "state"), text_of(*one, "text")});
+  }
+  return all.str();
+}
+
+result<void> show_timeline(context& with, const std::string& id) {
+  with.doing = "show the timeline of incident " + id;
+  const auto answer = with.api.call("GET", incidents.path_of(id) + "/timeline");
+  if (!answer) return answer.failure();
+  return print_answer(with, *answer, render_timeline);
+}
+
+void add_timeline(CLI::App& to, const choose_verb& choose) {
+  auto* verb = add_verb(to, "timeline", "Show what monitors, people and channels did");
+  const auto id = add_id(*verb, "Which incident");
+  verb->callback([=] { choose([=](context& with) { return show_timeline(with, *id); }); });
+}
+
+result<void> merge(context& with, const std::vector<std::string>& ids) {
+  with.doing = "merge into incident " + ids.front();
+  const json::object body{{"incident_ids", json::array(ids.begin() + 1, ids.end())}};
+  const auto answer =
+      with.api.call("POST", incidents.path_of(ids.front()) + "/merge", json::serialize(body));
+  if (!answer) return answer.failure();
+  return print_answer(with, *answer, render_standing);
+}
+
+void add_merge(CLI::App& to, const choose_verb& choose) {
+  auto* verb = add_verb(to, "merge", "Put open incidents into the first of them",
+                        "It ends when the last of their monitors is up.");
+  const auto ids = add_ids(*verb, "Which incidents");
+  verb->callback([=] { choose([=](context& with) { return merge(with, *ids); }); });
+}
+
 }  // namespace
 
 void add_incident(CLI::App& to, const choose_verb& choose) {
@@ -234,6 +274,8 @@ void add_incident(CLI::App& to, const choose_verb& choose) {
   add_post(*incident, choose);
   add_resolve(*incident, choose);
   add_acknowledge(*incident, choose);
+  add_timeline(*incident, choose);
+  add_merge(*incident, choose);
   add_delete(*incident, choose, incidents, "Delete an incident with all its updates",
              " and all its updates");
 }

@@ -9,6 +9,7 @@
 #include "cluster/ctl/arguments.hpp"
 #include "cluster/ctl/json_answer.hpp"
 #include "cluster/ctl/nouns/field_options.hpp"
+#include "cluster/ctl/nouns/fleet.hpp"
 #include "cluster/ctl/nouns/monitor_history.hpp"
 #include "cluster/ctl/percent_encoding.hpp"
 #include "cluster/ctl/resource_verbs.hpp"
@@ -73,6 +74,7 @@ std::string render_details(const json::object& answer) {
       {"state", text_of(monitor, "state") + (since.empty() ? "" : " since " + since)},
   };
   for (const auto* about : plain_fields()) {
+    if (about->is_sparse && !monitor.contains(about->name)) continue;
     if (has_field(type, about->name) && std::ranges::count(shown_in_words, about->name) == 0)
       lines.emplace_back(label_of(*about), shown_value(monitor, *about));
   }
@@ -111,6 +113,9 @@ struct list_arguments {
   bool only_active = false;
   bool only_paused = false;
   std::string tag;
+  std::string type;
+  std::string state;
+  std::string words;
   list_page page;
 };
 
@@ -120,6 +125,9 @@ result<void> list_monitors(context& with, const list_arguments& wanted) {
   if (wanted.only_active) path += "&active=true";
   if (wanted.only_paused) path += "&active=false";
   if (!wanted.tag.empty()) path += "&tag=" + percent_encoded(wanted.tag);
+  if (!wanted.type.empty()) path += "&type=" + percent_encoded(wanted.type);
+  if (!wanted.state.empty()) path += "&state=" + percent_encoded(wanted.state);
+  if (!wanted.words.empty()) path += "&q=" + percent_encoded(wanted.words);
   const auto answer = with.api.call("GET", path);
   if (!answer) return answer.failure();
   return print_page(with, *answer, "monitors", [&](const json::object& monitors) {
@@ -136,6 +144,7 @@ struct monitor_arguments {
   std::string retry_interval;
   std::optional<std::string> incidents;
   bool is_paused = false;
+  bool is_trial = false;
 };
 
 /// Adds a duration that the API takes in seconds, if one was given. Errors: invalid_argument.
@@ -153,8 +162,9 @@ result<void> add_seconds(json::object& body, std::string_view field, const std::
 }
 
 /// The fields to send. Errors: invalid_argument.
-result<json::object> fields_of(const monitor_arguments& given) {
+result<json::object> fields_of(const console& io, const monitor_arguments& given) {
   auto body = *given.plain;
+  if (auto read = read_secrets(io, body, plain_fields()); !read) return read.failure();
   auto added = add_seconds(body, "interval_seconds", "--interval", given.interval);
   if (!added) return added.failure();
   if (const auto timeout = given_duration(given.timeout)) body["timeout_ms"] = timeout->count();
@@ -172,14 +182,15 @@ result<json::object> fields_of(const monitor_arguments& given) {
 
 result<void> create_monitor(context& with, const monitor_arguments& wanted) {
   with.doing = "create monitor \"" + text_of(*wanted.plain, "name") + "\"";
-  const auto body = fields_of(wanted);
+  const auto body = fields_of(with.io, wanted);
   if (!body) return body.failure();
+  if (wanted.is_trial) return try_monitor(with, *body);
   return create_one(with, monitor_kind, *body, render_standing);
 }
 
 result<void> update_monitor(context& with, const std::string& id, const monitor_arguments& wanted) {
   with.doing = "update monitor " + id;
-  const auto body = fields_of(wanted);
+  const auto body = fields_of(with.io, wanted);
   if (!body) return body.failure();
   return update_one(with, monitor_kind, id, *body, render_standing);
 }
@@ -212,6 +223,10 @@ void add_list(CLI::App& to, const choose_verb& choose) {
   auto* active = list->add_flag("--active", wanted->only_active, "Only those that are checked");
   list->add_flag("--paused", wanted->only_paused, "Only those that are not")->excludes(active);
   list->add_option("--tag", wanted->tag, "Only those that have the tag")->type_name("TAG");
+  list->add_option("--type", wanted->type, "Only those of this type")->type_name("TYPE");
+  list->add_option("--state", wanted->state, "Only those in this state")->type_name("STATE");
+  list->add_option("--search", wanted->words, "Words in the name, the URL or a tag")
+      ->type_name("WORDS");
   add_paging(*list, wanted->page);
   list->callback([choose, wanted] {
     choose([wanted](context& with) { return list_monitors(with, *wanted); });
@@ -246,6 +261,7 @@ void add_create(CLI::App& to, const choose_verb& choose) {
   const auto wanted = std::make_shared<monitor_arguments>();
   add_check_options(*create, *wanted, body_purpose::creation);
   create->add_flag("--paused", wanted->is_paused, "Do not check it yet");
+  create->add_flag("--dry-run", wanted->is_trial, "Only check it once from each node");
   create->callback([choose, wanted] {
     choose([wanted](context& with) { return create_monitor(with, *wanted); });
   });
@@ -260,6 +276,28 @@ void add_update(CLI::App& to, const choose_verb& choose) {
   add_check_options(*update, *wanted, body_purpose::change);
   update->callback([choose, id, wanted] {
     choose([id, wanted](context& with) { return update_monitor(with, *id, *wanted); });
+  });
+}
+
+void add_update_tagged(CLI::App& to, const choose_verb& choose) {
+  auto* update =
+      add_verb(to, "update-tagged", "Change all monitors that have a tag",
+               examples_text({"statushivectl monitor update-tagged staging --interval 5m"}));
+  const auto tag = std::make_shared<std::string>();
+  update->add_option("TAG", *tag, "Which monitors")->required();
+  const auto wanted = std::make_shared<monitor_arguments>();
+  add_check_options(*update, *wanted, body_purpose::change);
+  update
+      ->add_option_function<bool>(
+          "--active", [wanted](bool is) { (*wanted->plain)["active"] = is; },
+          "Whether they are checked")
+      ->type_name("yes|no");
+  update->callback([=] {
+    choose([=](context& with) {
+      with.doing = "update monitors with the tag " + *tag;
+      const auto body = fields_of(with.io, *wanted);
+      return body ? change_tagged(with, *tag, *body) : body.failure();
+    });
   });
 }
 
@@ -286,11 +324,14 @@ void add_monitor(CLI::App& to, const choose_verb& choose) {
   add_show(*monitor, choose, monitor_kind, "Show a monitor with its statistics", render_details);
   add_create(*monitor, choose);
   add_update(*monitor, choose);
+  add_update_tagged(*monitor, choose);
   add_activity(*monitor, choose, "pause", "Stop checking monitors", activity::paused);
   add_activity(*monitor, choose, "resume", "Check paused monitors again", activity::checked);
   add_delete(*monitor, choose, monitor_kind, "Delete a monitor and all its data",
              " and all its heartbeats");
   add_monitor_history(*monitor, choose);
+  add_outages(*monitor, choose);
+  add_checks(*monitor, choose);
 }
 
 }  // namespace statushive::ctl

@@ -1,6 +1,7 @@
 #include "proto/model/checks/check_types.hpp"
 
 #include <algorithm>
+#include <utility>
 #include <vector>
 
 #include "proto/vocabulary/text.hpp"
@@ -18,12 +19,40 @@ struct check_type {
   }
 };
 
+constexpr uint16_t no_port = UINT16_MAX;
+
+std::vector<std::string_view> with_tls(std::vector<std::string_view> fields) {
+  fields.insert(fields.end(), {"ip_family", "ignore_tls_errors", "min_certificate_days"});
+  return fields;
+}
+
 const std::vector<check_type>& check_types() {
+  using enum monitor_type;
   static const std::vector<check_type> all = {
-      {monitor_type::http,
+      {http,
        {std::begin(web_schemes), std::end(web_schemes)},
-       {"method", "expected_status", "accepted_statuses"}},
-      {monitor_type::tcp, {{"tcp"}}, {"send", "expect"}},
+       with_tls({"method", "expected_status", "accepted_statuses", "headers", "secret_headers",
+                 "body", "username", "password", "bearer_token", "client_certificate", "keyword",
+                 "forbidden_keyword", "keywords_are_regex", "json_condition", "max_body_bytes",
+                 "max_redirects", "proxy", "proxy_login", "http2"})},
+      {tcp, {{"tcp"}}, {"send", "expect", "ip_family"}},
+      {ping, {{"ping", no_port}}, {"packets", "max_loss_percent", "ip_family"}},
+      {dns, {{"dns", no_port}}, {"record_type", "resolver", "expect"}},
+      {tls, {{"tls", 443, true}}, with_tls({"send", "expect"})},
+      {push, {{"push", no_port}}, {"period_seconds", "cron", "time_zone", "grace_seconds"}},
+      {grpc,
+       {{"grpc", 0, false, true}, {"grpcs", 443, true, true}},
+       with_tls({"headers", "secret_headers", "bearer_token", "client_certificate"})},
+      {websocket,
+       {{"ws", 80, false, true}, {"wss", 443, true, true}},
+       with_tls({"headers", "secret_headers", "username", "password", "bearer_token"})},
+      {smtp, {{"smtp", 25}, {"smtps", 465, true}}, with_tls({"starttls"})},
+      {imap, {{"imap", 143}, {"imaps", 993, true}}, with_tls({"starttls"})},
+      {ssh, {{"ssh", 22}}, {"ip_family"}},
+      {redis, {{"redis", 6379}, {"rediss", 6379, true}}, with_tls({"username", "password"})},
+      {postgres, {{"postgres", 5432}, {"postgresql", 5432}}, with_tls({"username", "starttls"})},
+      {mysql, {{"mysql", 3306}}, {"ip_family"}},
+      {mqtt, {{"mqtt", 1883}, {"mqtts", 8883, true}}, with_tls({"username", "password"})},
   };
   return all;
 }
@@ -49,7 +78,17 @@ monitor_type type_of_url(std::string_view url) {
 }
 
 result<url_target> target_of(monitor_type type, std::string_view url) {
-  return parse_url(url, row_of(type).schemes);
+  const auto& schemes = row_of(type).schemes;
+  auto target = parse_url(url, schemes);
+  if (!target || schemes[0].port != no_port) return target;
+  if (std::exchange(target->port, 0) != no_port)
+    return invalid_field("url",
+                         "has a port, which " + std::string(name_of(type)) + " has no use for");
+  return target;
+}
+
+bool is_contacted(monitor_type type) {
+  return type != monitor_type::dns && type != monitor_type::push;
 }
 
 bool has_field(monitor_type type, std::string_view name) {

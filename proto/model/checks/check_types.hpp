@@ -14,6 +14,9 @@ namespace statushive {
 /// Where a check of that type goes. Errors: invalid_argument at `url`.
 [[nodiscard]] result<url_target> target_of(monitor_type type, std::string_view url);
 
+/// Whether its checks send anything to the host of their URL.
+[[nodiscard]] bool is_contacted(monitor_type type);
+
 /// Whether a monitor of that type has a use for the field, named as in the API. Those that no type
 /// claims are of all.
 [[nodiscard]] bool has_field(monitor_type type, std::string_view name);

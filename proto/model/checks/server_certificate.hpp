@@ -15,6 +15,7 @@ struct server_certificate {
   uuid_bytes fingerprint{};  ///< The beginning of its SHA-1, which only names it.
   timestamp not_before;
   timestamp not_after;
+  std::string issuer = {};  ///< As in certificate_facts.
 };
 
 /// How many of the warnings at 21, 14 and 7 days it is due by now. Only the last quarter of its

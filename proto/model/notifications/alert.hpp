@@ -33,6 +33,9 @@ inline constexpr auto names_of_enum<alert_level> =
                               {alert_level::wrong, "wrong"},
                               {alert_level::unwatched, "unwatched"}});
 
+/// Of the monitors that show one certificate, so many are named.
+inline constexpr size_t alert_monitors_max = 200;
+
 /// So many changes within the time make a monitor unstable, until the time passes without one.
 inline constexpr size_t unstable_changes = 5;
 inline constexpr std::chrono::minutes unstable_window{10};

@@ -1,6 +1,9 @@
 #include "rest/handlers/conventions/answer.hpp"
 
+#include <algorithm>
+
 #include "rest/handlers/conventions/error_response.hpp"
+#include "rest/http/gzip.hpp"
 
 namespace statushive::rest {
 namespace {
@@ -9,6 +12,15 @@ void add_limit(http::response& to, const rate_standing& standing) {
   to.headers.emplace_back("RateLimit-Limit", std::to_string(standing.limit));
   to.headers.emplace_back("RateLimit-Remaining", std::to_string(standing.remaining));
   to.headers.emplace_back("RateLimit-Reset", std::to_string(standing.reset.count()));
+}
+
+/// Less fits into one packet as it is. What varies by the coding has chosen its own.
+bool is_worth_packing(const http::response& whole) {
+  constexpr size_t bytes_min = 1024;
+  return whole.body.size() >= bytes_min && whole.content_type.starts_with("application/json") &&
+         std::ranges::none_of(whole.headers, [](const auto& one) {
+           return one.first == "Vary" && one.second == "Accept-Encoding";
+         });
 }
 
 /// What goes to the log of an error: `request ID: not_found gone: it is gone`.
@@ -82,6 +94,13 @@ void answer::send(int status, std::string body, const shown_resource& of) const 
 
 void answer::send(http::response whole) const {
   complete(whole);
+  if (is_worth_packing(whole)) {
+    whole.headers.emplace_back("Vary", "Accept-Encoding");
+    if (may_gzip_) {
+      whole.headers.emplace_back("Content-Encoding", "gzip");
+      whole.body = http::gzip(whole.body, http::gzip_effort::quick);
+    }
+  }
   to_.send(std::move(whole));
 }
 

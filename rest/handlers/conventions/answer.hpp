@@ -98,6 +98,8 @@ class answer {
   void limited_by(const rate_standing& standing);
   /// The same for how old what they show may be, in milliseconds or `unknown`.
   void as_old_as(std::string staleness) { staleness_ = std::move(staleness); }
+  /// From now on larger JSON is packed.
+  void may_gzip() { may_gzip_ = true; }
 
  private:
   /// Adds the headers that answers of the route have in common.
@@ -110,6 +112,7 @@ class answer {
   std::string request_id_;
   std::optional<rate_standing> limit_;  ///< The one with the least left, of several.
   std::string staleness_;               ///< Empty: it is not said.
+  bool may_gzip_ = false;
 };
 
 }  // namespace statushive::rest

@@ -36,14 +36,6 @@ rendered_page::form addressed(const rendered_page::form& form, const std::string
   return made;
 }
 
-void put_page(html_answer page, http::response& to) {
-  to.content_type = html;
-  to.body = std::move(page.html);
-  add_html_headers(page.policy, to);
-  to.headers.emplace_back("X-Content-Type-Options", "nosniff");
-  to.headers.emplace_back("X-Robots-Tag", "noindex");
-}
-
 /// An error as a page, with the error's status and headers.
 http::response as_page(const error& why, html_answer page) {
   auto response = error_response(why);
@@ -56,6 +48,14 @@ page_language language_of(const http::request& request) {
 }
 
 }  // namespace
+
+void put_page(html_answer page, http::response& to) {
+  to.content_type = html;
+  to.body = std::move(page.html);
+  add_html_headers(page.policy, to);
+  to.headers.emplace_back("X-Content-Type-Options", "nosniff");
+  to.headers.emplace_back("X-Robots-Tag", "noindex");
+}
 
 void greet_browser(const http::request& request, http::response& to) {
   if (to.status != 404 || request.path.starts_with("/api/") || !takes_html(request)) return;
@@ -75,16 +75,9 @@ page_visitor visitor_of(const session_gateway& sessions, const http::request& re
   // Somebody may have more passes than are looked at. Only a domain does not say which page it is.
   const bool has_slug = which.what == page_name::kind::slug;
   const auto own = pass_cookie_of(has_slug ? which.text : std::string_view());
-  for (auto rest : request.all_headers("cookie")) {
-    while (!rest.empty() && who.passes.size() < passes_max) {
-      const auto end = std::min(rest.find(';'), rest.size());
-      const auto pair = http::trimmed(rest.substr(0, end));
-      rest.remove_prefix(std::min(end + 1, rest.size()));
-      const auto equals = pair.find('=');
-      if (!pair.starts_with(own) || equals == std::string_view::npos) continue;
-      if (has_slug && equals != own.size()) continue;
-      who.passes.push_back(pair.substr(equals + 1));
-    }
+  for (const auto& [name, value] : cookies(request)) {
+    if (who.passes.size() < passes_max && (has_slug ? name == own : name.starts_with(own)))
+      who.passes.push_back(value);
   }
   return who;
 }
@@ -108,7 +101,7 @@ page_visit::page_visit(const http::request& request, const outside_address& outs
     : to_(std::move(to)),
       path_(request.path),
       address_(outside.of(request)),
-      takes_gzip_(rest::takes_gzip(request)),
+      takes_gzip_(takes_coding(request, "gzip")),
       takes_html_(rest::takes_html(request)),
       language_(language_of(request)) {
   if (const auto* known = request.header("if-none-match")) known_etags_ = *known;

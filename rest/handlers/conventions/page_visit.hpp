@@ -7,6 +7,7 @@
 #include "rest/handlers/conventions/answer.hpp"
 #include "rest/handlers/conventions/outside_address.hpp"
 #include "rest/http/message.hpp"
+#include "rest/public/html_frame.hpp"
 
 namespace statushive::rest {
 
@@ -55,6 +56,9 @@ class page_visit {
   bool takes_html_ = false;
   page_language language_;
 };
+
+/// Makes the document the body, with the headers of one that search engines leave alone.
+void put_page(html_answer page, http::response& to);
 
 /// Of an answer to a path that is no route: a browser gets words for people in place of JSON.
 void greet_browser(const http::request& request, http::response& to);

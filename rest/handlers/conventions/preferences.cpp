@@ -67,11 +67,11 @@ bool prefers_french(const http::request& request) {
   return french > 0 && (french > english || (french == english && is_french_first));
 }
 
-bool takes_gzip(const http::request& request) {
+bool takes_coding(const http::request& request, std::string_view coding) {
   bool takes_all = false;
-  for (const auto& [coding, weight] : preferences(request, "accept-encoding")) {
-    if (equals_ignoring_case(coding, "gzip")) return weight > 0;
-    if (coding == "*") takes_all = weight > 0;
+  for (const auto& [named, weight] : preferences(request, "accept-encoding")) {
+    if (equals_ignoring_case(named, coding)) return weight > 0;
+    if (named == "*") takes_all = weight > 0;
   }
   return takes_all;
 }
@@ -81,6 +81,21 @@ bool takes_html(const http::request& request) {
   return std::any_of(types.begin(), types.end(), [](const auto& one) {
     return equals_ignoring_case(one.first, "text/html") && one.second > 0;
   });
+}
+
+std::vector<std::pair<std::string_view, std::string_view>> cookies(const http::request& request) {
+  std::vector<std::pair<std::string_view, std::string_view>> all;
+  for (auto rest : request.all_headers("cookie")) {
+    while (!rest.empty()) {
+      const auto end = std::min(rest.find(';'), rest.size());
+      const auto pair = trimmed(rest.substr(0, end));
+      rest.remove_prefix(std::min(end + 1, rest.size()));
+      const auto equals = pair.find('=');
+      if (equals != std::string_view::npos)
+        all.emplace_back(pair.substr(0, equals), pair.substr(equals + 1));
+    }
+  }
+  return all;
 }
 
 }  // namespace statushive::rest

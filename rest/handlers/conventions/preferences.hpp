@@ -15,8 +15,13 @@ namespace statushive::rest {
 
 /// Whether French is wanted more than English; of two with the same weight, what is named first is.
 [[nodiscard]] bool prefers_french(const http::request& request);
-[[nodiscard]] bool takes_gzip(const http::request& request);
+/// `coding` is `gzip` or `br`.
+[[nodiscard]] bool takes_coding(const http::request& request, std::string_view coding);
 /// Whether the client is a browser that wants a page: HTML is named, and not by `*/*`.
 [[nodiscard]] bool takes_html(const http::request& request);
+
+/// Names and values, in order (RFC 6265, 4.2.1).
+[[nodiscard]] std::vector<std::pair<std::string_view, std::string_view>> cookies(
+    const http::request& request);
 
 }  // namespace statushive::rest

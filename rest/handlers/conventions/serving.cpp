@@ -10,6 +10,7 @@
 #include "rest/handlers/conventions/content_type.hpp"
 #include "rest/handlers/conventions/error_response.hpp"
 #include "rest/handlers/conventions/outside_address.hpp"
+#include "rest/handlers/conventions/preferences.hpp"
 #include "rest/handlers/conventions/request_terms.hpp"
 #include "rest/handlers/conventions/source_address.hpp"
 #include "rest/json/routes/error_codes.hpp"
@@ -186,6 +187,7 @@ void handle(const served_route& route, const http::request& request, answer to) 
     if (!age) to.as_old_as("unknown");
     if (age && age->count() > 0) to.as_old_as(std::to_string(age->count()));
   }
+  if (takes_coding(request, "gzip")) to.may_gzip();
   const auto checked = checked_request(route, request, to);
   checked ? route.declared.handler(*checked, to) : to.fail(checked.failure());
 }

@@ -47,6 +47,31 @@ constexpr column columns[] = {
      }},
     {"node", [](csv_writer& to, const auto& from) { to.text(from.node_name); }},
     {"attempt", [](csv_writer& to, const auto& from) { to.number(from.beat.attempt); }},
+    {"dns_ms",
+     [](csv_writer& to, const auto& from) {
+       from.beat.timings ? to.number(from.beat.timings->dns) : to.empty();
+     }},
+    {"connect_ms",
+     [](csv_writer& to, const auto& from) {
+       from.beat.timings ? to.number(from.beat.timings->connect) : to.empty();
+     }},
+    {"tls_ms",
+     [](csv_writer& to, const auto& from) {
+       from.beat.timings ? to.number(from.beat.timings->tls) : to.empty();
+     }},
+    {"first_byte_ms",
+     [](csv_writer& to, const auto& from) {
+       from.beat.timings ? to.number(from.beat.timings->first_byte(from.beat.response_time))
+                         : to.empty();
+     }},
+    {"certificate_expires_at",
+     [](csv_writer& to, const auto& from) {
+       from.beat.certificate ? to.word(rfc3339(from.beat.certificate->expires_at)) : to.empty();
+     }},
+    {"certificate_issuer",
+     [](csv_writer& to, const auto& from) {
+       from.beat.certificate ? to.text(from.beat.certificate->issuer) : to.empty();
+     }},
 };
 
 export_format csv_format() {

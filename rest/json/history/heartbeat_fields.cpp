@@ -4,6 +4,7 @@
 #include <limits>
 
 #include "proto/fields/answer_field.hpp"
+#include "rest/json/history/detail_fields.hpp"
 #include "rest/json/history/time_range_parameters.hpp"
 #include "rest/json/paging.hpp"
 
@@ -96,6 +97,9 @@ constexpr resource_field<shown_heartbeat, nothing> heartbeat_table[] = {
       .meaning = {"1 for the first try of the check, more for its repetitions.",
                   "1 pour le premier essai de la vérification, davantage pour ses répétitions."}},
      [](json_writer& to, const shown_heartbeat& from) { to.value(from.beat.attempt); }},
+    timings_field<shown_heartbeat, &shown_heartbeat::beat>(),
+    expiry_field<shown_heartbeat, &shown_heartbeat::beat>(),
+    issuer_field<shown_heartbeat, &shown_heartbeat::beat>(),
 };
 
 constexpr resource_field<nothing, heartbeat_query> query_table[] = {
@@ -166,6 +170,13 @@ std::optional<int> status_of(check_result result) {
     case check_result::no_data: break;
   }
   return {};
+}
+
+const resource<shown_heartbeat>& one_heartbeat_resource() {
+  static constexpr resource_field<shown_heartbeat, nothing> table[] = {
+      object_field<shown_heartbeat, heartbeat_resource>("heartbeat", "Of its first attempt.")};
+  static constexpr resource<shown_heartbeat> all(table);
+  return all;
 }
 
 }  // namespace statushive::rest

@@ -8,6 +8,7 @@
 namespace statushive::rest {
 
 [[nodiscard]] const resource<shown_heartbeat>& heartbeat_resource();
+[[nodiscard]] const resource<shown_heartbeat>& one_heartbeat_resource();
 [[nodiscard]] const resource<nothing, heartbeat_query>& heartbeat_query_resource();
 
 /// `{"heartbeats": [...], "next_cursor"}`

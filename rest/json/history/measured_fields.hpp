@@ -67,6 +67,24 @@ template <class Shown>
 }
 
 template <class Shown>
+[[nodiscard]] constexpr resource_field<Shown, nothing> response_p50_field() {
+  return response_field<Shown, [](const Shown& from) { return from.measured.response_ms_p50; }>(
+      "p50_response_ms", "Half of these response times are at most this.", "231");
+}
+
+template <class Shown>
+[[nodiscard]] constexpr resource_field<Shown, nothing> response_p95_field() {
+  return response_field<Shown, [](const Shown& from) { return from.measured.response_ms_p95; }>(
+      "p95_response_ms", "95 of 100 of these response times are at most this.", "410");
+}
+
+template <class Shown>
+[[nodiscard]] constexpr resource_field<Shown, nothing> response_p99_field() {
+  return response_field<Shown, [](const Shown& from) { return from.measured.response_ms_p99; }>(
+      "p99_response_ms", "99 of 100 of these response times are at most this.", "780");
+}
+
+template <class Shown>
 [[nodiscard]] constexpr resource_field<Shown, nothing> checks_field() {
   return object_field<Shown, check_counts_resource, [](const Shown& from) -> const check_counts& {
     return from.measured.checks;

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "proto/fields/answer_field.hpp"
+#include "rest/json/history/detail_fields.hpp"
 #include "rest/json/history/measured_fields.hpp"
 #include "rest/json/history/time_range_parameters.hpp"
 
@@ -18,6 +19,10 @@ using point = monitor_series::point;
 constexpr auto step_names = std::to_array<std::string_view>({"1m", "5m", "15m", "1h", "6h", "1d"});
 static_assert(step_names.size() == series_steps.size());
 
+timed_check timed_of(const point& from) {
+  return {from.timings, std::chrono::milliseconds(from.measured.response_ms_average.value_or(0))};
+}
+
 constexpr resource_field<point, nothing> point_table[] = {
     {{.name = "from", .type = time, .meaning = {"When the step begins.", "Le début du pas."}},
      [](json_writer& to, const point& from) { to.value(from.from); }},
@@ -25,7 +30,19 @@ constexpr resource_field<point, nothing> point_table[] = {
     response_average_field<point>(),
     response_min_field<point>(),
     response_max_field<point>(),
+    response_p50_field<point>(),
+    response_p95_field<point>(),
+    response_p99_field<point>(),
+    timings_field<point, timed_of>(
+        {"Means, for steps below a day.", "Les moyennes, pour un pas inférieur à un jour."}),
     checks_field<point>(),
+    plain_field<point, &point::downtime>(
+        {.name = "downtime_seconds",
+         .type = integer,
+         .high = INT64_MAX,
+         .meaning = {"For how long the state was `down`.",
+                     "La durée pendant laquelle l'état était `down`."},
+         .example = "0"}),
 };
 
 constexpr resource_field<monitor_series, nothing> series_table[] = {

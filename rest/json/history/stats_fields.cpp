@@ -5,6 +5,7 @@
 #include <limits>
 
 #include "proto/fields/answer_field.hpp"
+#include "rest/json/history/detail_fields.hpp"
 #include "rest/json/history/measured_fields.hpp"
 
 namespace statushive::rest {
@@ -37,6 +38,35 @@ constexpr resource_field<check_counts, nothing> counts_table[] = {
         "no_data", "Checks that the checking node's own trouble left without a result.", "2"),
 };
 
+const resource<failure_count>& failure_resource() {
+  static constexpr resource_field<failure_count, nothing> table[] = {
+      plain_field<failure_count, &failure_count::reason>(
+          {.name = "reason",
+           .is_nullable = true,
+           .meaning = {"Why it failed, as a heartbeat says it.",
+                       "La cause de l'échec, comme dans un heartbeat."},
+           .example = R"("connect_refused")"}),
+      plain_field<failure_count, &failure_count::outages>(
+          {.name = "outages",
+           .type = integer,
+           .high = INT64_MAX,
+           .meaning = {"How many outages began so.", "Le nombre de pannes qui ont commencé ainsi."},
+           .example = "1"}),
+      plain_field<failure_count, &failure_count::downtime>(
+          {.name = "downtime_seconds",
+           .type = integer,
+           .high = INT64_MAX,
+           .meaning = {"How long they lasted together.", "Leur durée totale."},
+           .example = "240"}),
+      plain_field<failure_count, &failure_count::last_at>(
+          {.name = "last_at",
+           .type = time,
+           .meaning = {"When the latest began.", "Le début de la dernière."}}),
+  };
+  static constexpr resource<failure_count> all(table);
+  return all;
+}
+
 constexpr resource_field<window_statistics, nothing> stats_table[] = {
     {{.name = "window",
       .type = choice,
@@ -59,12 +89,9 @@ constexpr resource_field<window_statistics, nothing> stats_table[] = {
     response_average_field<window_statistics>(),
     response_min_field<window_statistics>(),
     response_max_field<window_statistics>(),
-    response_field<window_statistics, &window_statistics::response_ms_p50>(
-        "p50_response_ms", "Half of these response times are at most this.", "231"),
-    response_field<window_statistics, &window_statistics::response_ms_p95>(
-        "p95_response_ms", "95 of 100 of these response times are at most this.", "410"),
-    response_field<window_statistics, &window_statistics::response_ms_p99>(
-        "p99_response_ms", "99 of 100 of these response times are at most this.", "780"),
+    response_p50_field<window_statistics>(),
+    response_p95_field<window_statistics>(),
+    response_p99_field<window_statistics>(),
     checks_field<window_statistics>(),
     {{.name = "downtime_seconds",
       .type = integer,
@@ -83,6 +110,13 @@ constexpr resource_field<window_statistics, nothing> stats_table[] = {
                   "Combien de fois l'état du moniteur est devenu `down`."},
       .example = "1"},
      [](json_writer& to, const window_statistics& from) { to.value(from.incidents); }},
+    list_field<window_statistics, failure_resource, &window_statistics::failures>(
+        "failures", "Why it was down, the longest first."),
+    timings_field<window_statistics, &window_statistics::recent>(
+        {"Means of the latest 50 checks that did not fail.",
+         "Les moyennes des 50 dernières vérifications, sans les échecs."}),
+    expiry_field<window_statistics, &window_statistics::recent>(),
+    issuer_field<window_statistics, &window_statistics::recent>(),
 };
 
 constexpr resource_field<nothing, stats_query> query_table[] = {

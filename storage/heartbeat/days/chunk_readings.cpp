@@ -219,6 +219,7 @@ bool chunk_readings::see_hour(const day_chunks& of, const day_chunks::hour_piece
     beat.slot = row.slot;
     beat.start_delay = std::chrono::milliseconds(row.start_delay_ms);
     beat.response_time = std::chrono::milliseconds(row.response_ms);
+    reader.details().fill(static_cast<size_t>(&row - rows.data()), beat);
     if (is_shown(beat, shown.include_no_data) && !see(beat)) return false;
   }
   return true;
@@ -410,17 +411,29 @@ result<std::vector<series_point>> chunk_readings::series(const question& asked,
   if (step >= std::chrono::days(1)) return series_of_days(asked, step);
   std::vector<series_point> points;
   stretch_counter counter;
+  response_sketch responses;
+  mean_timings timings;
+  const auto end_point = [&] {
+    if (points.empty()) return;
+    points.back().counts = std::exchange(counter, {}).counts();
+    points.back().percentiles = std::exchange(responses, {}).percentiles();
+    points.back().timings = std::exchange(timings, {}).value();
+  };
   auto visited = visit(asked, [&](const heartbeat& beat) {
     const auto from = beat.slot - (beat.slot - asked.slots.from) % step;
     if (points.empty() || points.back().from != from) {
+      end_point();
       points.push_back({from, {}});
-      counter = {};
     }
     counter.add(beat);
-    points.back().counts = counter.counts();
+    if (beat.result == check_result::up || beat.result == check_result::degraded) {
+      responses.add(static_cast<uint32_t>(beat.response_time.count()));
+      timings.add(beat.timings);
+    }
     return true;
   });
   if (!visited) return visited.failure();
+  end_point();
   return points;
 }
 
@@ -442,8 +455,14 @@ result<std::vector<series_point>> chunk_readings::series_of_days(const question&
   const hour_sums sums(tables_, shards_, damaged_, asked.monitor, *seen, hours);
   if (auto done = sums.visit_sealed(add); !done) return done.failure();
   if (auto done = sums.visit_unsealed(add); !done) return done.failure();
-  for (const auto& [from, counts] : found)
-    points.push_back({from, counts});
+  for (const auto& [from, counts] : found) {
+    const hour_range own{std::max(hours.first, hour_of(from)),
+                         std::min(hours.last, hour_of(from + step) - 1)};
+    const auto responses = hour_sums(tables_, shards_, damaged_, asked.monitor, *seen, own)
+                               .responses(hour_sums::exactness::days);
+    if (!responses) return responses.failure();
+    points.push_back({from, counts, responses->percentiles()});
+  }
   return points;
 }
 

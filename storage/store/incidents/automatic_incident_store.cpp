@@ -5,6 +5,7 @@
 #include "proto/model/automatic_incident.hpp"
 #include "storage/store/incidents/incident_rows.hpp"
 #include "storage/store/incidents/incident_store.hpp"
+#include "storage/store/incidents/merge_store.hpp"
 #include "storage/store/monitors/monitor_store.hpp"
 #include "storage/store/monitors/transition_store.hpp"
 #include "storage/store/refusals.hpp"
@@ -81,7 +82,9 @@ command_result begin(const follow_transition& body, const monitor& subject,
   if (before.phase != outage_phase::dismissed) after.phase = outage_phase::going_on;
   const auto latest = latest_of(rows, before);
   if (!latest) return latest.failure();
-  const bool is_open = *latest && !(*latest)->resolved_at;
+  const auto merged = merged_incidents_of(rows, subject.id);
+  if (!merged) return merged.failure();
+  const bool is_open = (*latest && !(*latest)->resolved_at) || !merged->empty();
   if (is_open || after.phase == outage_phase::dismissed || !subject.spec.opens_incidents) {
     write_outage(rows, subject.id, before, after);
     return std::string();
@@ -186,6 +189,7 @@ command_result apply(const follow_transition& body, apply_context& context) {
 }
 
 result<void> end_outage(const monitor& unwatched, apply_context& context) {
+  if (auto left = leave_merged(unwatched.id, monitor_state::paused, context); !left) return left;
   const auto before = outage_of(context.rows, unwatched.id);
   if (!before) return before.failure();
   const auto latest = latest_of(context.rows, *before);
@@ -193,15 +197,18 @@ result<void> end_outage(const monitor& unwatched, apply_context& context) {
   write_outage(context.rows, unwatched.id, *before,
                {unwatched.standing.version, outage_phase::over, before->incident});
   if (!*latest || (*latest)->resolved_at) return {};
-  const auto& open = **latest;
-  const auto over = incident_status::resolved;
-  const auto now =
-      change_by_monitor(open, moved_to(open, over, context.now()),
-                        update_of(open, id_of_last_update(open.id, context.revision()), over,
-                                  monitor_state::paused, failure_reason::none, context),
-                        context);
+  const auto now = resolve_by_monitor(**latest, monitor_state::paused, context);
   if (!now) return now.failure();
   return {};
+}
+
+result<incident> resolve_by_monitor(const incident& open, monitor_state now,
+                                    apply_context& context) {
+  const auto over = incident_status::resolved;
+  return change_by_monitor(open, moved_to(open, over, context.now()),
+                           update_of(open, id_of_last_update(open.id, context.revision()), over,
+                                     now, failure_reason::none, context),
+                           context);
 }
 
 result<void> heed_change(const monitor& before, const monitor& after, apply_context& context) {

@@ -28,4 +28,8 @@ namespace statushive::storage {
 /// What came before its current version counts no more.
 [[nodiscard]] result<void> end_outage(const monitor& unwatched, apply_context& context);
 
+/// With the words of a monitor that is in that state now. REQUIRES: `open` is stored.
+[[nodiscard]] result<incident> resolve_by_monitor(const incident& open, monitor_state now,
+                                                  apply_context& context);
+
 }  // namespace statushive::storage

@@ -57,32 +57,6 @@ result<incident> patched(incident value, const incident_patch& patch,
   return value;
 }
 
-/// All incidents of a monitor, newest first.
-result<incident_page> list_of_monitor(const table_reader& rows, const monitor_id& monitor,
-                                      const std::optional<incident_status>& status,
-                                      const page& wanted) {
-  std::vector<incident_id> ids;
-  std::optional<error> failure;
-  incident_page listed;
-  auto scanned = rows.scan_backward(
-      table::incidents_by_monitor, monitor.raw(), [&](std::string_view key, std::string_view of) {
-        const auto id = id_at_end<incident_id>(key);
-        if (!id || of.size() != 1) {
-          failure = corrupt("incident index");
-          return false;
-        }
-        if (status && static_cast<incident_status>(of.front()) != *status) return true;
-        if (listed.total++ >= wanted.offset && ids.size() < wanted.limit) ids.push_back(*id);
-        return true;
-      });
-  if (!scanned) return scanned.failure();
-  if (failure) return *failure;
-  auto found = values_of(rows, ids, find_incident);
-  if (!found) return found.failure();
-  listed.incidents = *std::move(found);
-  return listed;
-}
-
 /// Newest first by creation.
 result<std::vector<incident_id>> open_incidents(const table_reader& rows,
                                                 const account_id& account) {
@@ -105,6 +79,17 @@ result<std::vector<incident_id>> open_incidents(const table_reader& rows,
     ids.push_back(*id);
   }
   return ids;
+}
+
+result<incident_page> list_open(const table_reader& rows, const account_id& account,
+                                const page& wanted) {
+  auto ids = open_incidents(rows, account);
+  if (!ids) return ids.failure();
+  const auto total = static_cast<uint32_t>(ids->size());
+  cut(*ids, wanted);
+  auto found = values_of(rows, *ids, find_incident);
+  if (!found) return found.failure();
+  return incident_page{*std::move(found), total};
 }
 
 /// The latest first.
@@ -149,14 +134,41 @@ result<std::optional<incident_report>> find_incident_report(const table_reader& 
   return std::optional(std::move(report));
 }
 
+result<incident_page> list_of_monitor(const table_reader& rows, const monitor_id& monitor,
+                                      const incident_filter& filter, const page& wanted) {
+  std::vector<incident_id> ids;
+  std::optional<error> failure;
+  incident_page listed;
+  auto scanned = rows.scan_backward(
+      table::incidents_by_monitor, monitor.raw(), [&](std::string_view key, std::string_view of) {
+        const auto id = id_at_end<incident_id>(key);
+        if (!id || of.size() != 1) {
+          failure = corrupt("incident index");
+          return false;
+        }
+        const auto status = static_cast<incident_status>(of.front());
+        if (filter.status && status != *filter.status) return true;
+        if (filter.only_open && status == incident_status::resolved) return true;
+        if (listed.total++ >= wanted.offset && ids.size() < wanted.limit) ids.push_back(*id);
+        return true;
+      });
+  if (!scanned) return scanned.failure();
+  if (failure) return *failure;
+  auto found = values_of(rows, ids, find_incident);
+  if (!found) return found.failure();
+  listed.incidents = *std::move(found);
+  return listed;
+}
+
 result<incident_page> list_incidents(const table_reader& rows, const account_id& account,
                                      const incident_filter& filter, const page& wanted) {
   if (filter.monitor) {
     const auto owner = find_monitor(rows, *filter.monitor);
     if (!owner) return owner.failure();
     if (!*owner || (*owner)->account != account) return incident_page{};
-    return list_of_monitor(rows, *filter.monitor, filter.status, wanted);
+    return list_of_monitor(rows, *filter.monitor, filter, wanted);
   }
+  if (filter.only_open) return list_open(rows, account, wanted);
   auto counts = incident_counts_of(rows, account);
   if (!counts) return counts.failure();
   incident_page listed;

@@ -26,6 +26,11 @@ namespace statushive::storage {
                                                    const account_id& account,
                                                    const incident_filter& filter,
                                                    const page& wanted);
+/// The same of one monitor, whoever owns it.
+[[nodiscard]] result<incident_page> list_of_monitor(const table_reader& rows,
+                                                    const monitor_id& monitor,
+                                                    const incident_filter& filter,
+                                                    const page& wanted);
 /// The open ones, newest first by creation, then those that were resolved at `since` or later, the
 /// latest first; the visitor returns false to end.
 [[nodiscard]] result<void> visit_recent_incidents(

@@ -89,6 +89,7 @@ result<void> replace_monitor(table_writer& rows, const monitor& before, const mo
 result<uint64_t> erase_monitor(table_writer& rows, const monitor& gone) {
   if (auto counted = count(rows, gone.account, &gone, nullptr); !counted) return counted.failure();
   rows.erase(table::monitors, gone.id.raw());
+  if (gone.spec.type == monitor_type::push) rows.erase(table::pushes, gone.id.raw());
   rows.erase(table::monitors_by_number, monitor_number_key(gone.account, gone.number));
   change_index(rows, list_rows(gone), {});
   erase_transitions(rows, gone.number, gone.standing.version);

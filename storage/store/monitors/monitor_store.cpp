@@ -7,6 +7,7 @@
 #include "storage/store/cluster/settings_store.hpp"
 #include "storage/store/cluster/shard_store.hpp"
 #include "storage/store/incidents/automatic_incident_store.hpp"
+#include "storage/store/incidents/merge_store.hpp"
 #include "storage/store/index_page.hpp"
 #include "storage/store/loose_ends.hpp"
 #include "storage/store/monitors/monitor_rows.hpp"
@@ -104,9 +105,7 @@ result<monitor_page> list_tagged(const table_reader& rows, const account_id& acc
                            });
   if (!scanned) return scanned.failure();
   if (failure) return *failure;
-  auto found = values_of(rows, ids, find_monitor);
-  if (!found) return found.failure();
-  listed.monitors = *std::move(found);
+  listed.ids = std::move(ids);
   return listed;
 }
 
@@ -123,9 +122,11 @@ result<monitor_page> list_named(const table_reader& rows, const account_id& acco
     return (filter.active && one.spec.active != *filter.active) ||
            (filter.tag && std::find(tags.begin(), tags.end(), *filter.tag) == tags.end());
   });
-  const auto total = static_cast<uint32_t>(found->size());
+  monitor_page listed{{}, static_cast<uint32_t>(found->size())};
   cut(*found, wanted);
-  return monitor_page{*std::move(found), total};
+  for (const auto& one : *found)
+    listed.ids.push_back(one.id);
+  return listed;
 }
 
 }  // namespace
@@ -152,9 +153,7 @@ result<monitor_page> list_monitors(const table_reader& rows, const account_id& a
                                  : ids_on_page<monitor_id>(rows, table::monitors_by_name,
                                                            monitor_name_prefix(account), wanted);
   if (!ids) return ids.failure();
-  auto found = values_of(rows, *ids, find_monitor);
-  if (!found) return found.failure();
-  listed.monitors = *std::move(found);
+  listed.ids = *ids;
   return listed;
 }
 
@@ -308,6 +307,11 @@ command_result apply(const record_transition& body, apply_context& context) {
   context.emit(changed.account,
                monitor_transitioned{changed.id, changed.number, body.shard, current->standing.state,
                                     changed.standing, body.slot});
+  const auto was = current->standing.state;
+  const bool is_reached = body.to == monitor_state::up || body.to == monitor_state::degraded;
+  if (is_reached && (was == monitor_state::down || was == monitor_state::unknown)) {
+    if (auto left = leave_merged(changed.id, body.to, context); !left) return left.failure();
+  }
   return encoded;
 }
 

@@ -20,8 +20,7 @@ namespace statushive::storage {
 /// One point read.
 [[nodiscard]] result<std::optional<monitor>> find_monitor(const table_reader& rows,
                                                           const monitor_id& id);
-/// By name, then id. Reads offset + limit rows of one index, with a tag or name all that have it,
-/// and limit monitors.
+/// By name, then id. Reads offset + limit rows of one index, with a tag or name all that have it.
 [[nodiscard]] result<monitor_page> list_monitors(const table_reader& rows,
                                                  const account_id& account,
                                                  const monitor_filter& filter, const page& wanted);

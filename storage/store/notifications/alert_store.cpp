@@ -5,6 +5,7 @@
 #include "proto/vocabulary/overloaded.hpp"
 #include "storage/store/accounts/user_rows.hpp"
 #include "storage/store/incidents/incident_store.hpp"
+#include "storage/store/incidents/merge_store.hpp"
 #include "storage/store/incidents/outage_rows.hpp"
 #include "storage/store/monitors/monitor_store.hpp"
 #include "storage/store/monitors/transition_store.hpp"
@@ -120,6 +121,12 @@ void observe_incident(outbox& box, const incident& subject,
   compare(box, *std::move(about));
 }
 
+incident_id open_incident_of(outbox& box, const monitor_id& id) {
+  const auto merged = box.read(merged_incidents_of(box.context.rows, id));
+  return merged.empty() ? box.read(monitor_outage_of(box.context.rows, id)).open
+                        : merged.front().id;
+}
+
 void heed(outbox& box, const event& fact) {
   const auto& rows = box.context.rows;
   const auto& account = fact.visible_to;
@@ -192,7 +199,7 @@ void observe(outbox& box, const report_trouble& trouble) {
   about->level = trouble.is_over ? alert_level::fine : alert_level::wrong;
   auto monitors = about->monitors;
   for (const auto& id : trouble.monitors) {
-    if (monitors.size() < incident_monitors_max && std::ranges::count(monitors, id) == 0)
+    if (monitors.size() < alert_monitors_max && std::ranges::count(monitors, id) == 0)
       monitors.push_back(id);
   }
   match_by(box, *about, monitors);
@@ -222,7 +229,7 @@ command_result apply(const acknowledge_alert& body, apply_context& context) {
   about->facts.acknowledged_by = through ? through->spec.name : std::string();
   const auto subject = about->facts.subject.bytes();
   const auto which = about->facts.topic == alert_topic::monitor
-                         ? box.read(monitor_outage_of(rows, monitor_id(subject))).open
+                         ? open_incident_of(box, monitor_id(subject))
                          : incident_id(subject);
   compare(box, *std::move(about));
   if (const auto before = box.read(find_incident(rows, which)); before && !before->acknowledged) {

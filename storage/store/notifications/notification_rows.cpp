@@ -24,10 +24,11 @@ result<notification_page> list_notifications(const table_reader& rows, const acc
       [&](std::string_view key, std::string_view of) {
         const auto id = id_at_end<notification_id>(key);
         is_sound = id && of.size() == 33;
-        const bool is_wanted = is_sound &&
-                               (!filter.channel || of.starts_with(filter.channel->raw())) &&
-                               (!filter.subject || of.substr(16, 16) == filter.subject->raw()) &&
-                               (!filter.state || of.back() == static_cast<char>(*filter.state));
+        const bool is_wanted =
+            is_sound && (!filter.channel || of.starts_with(filter.channel->raw())) &&
+            (filter.subjects.empty() ||
+             filter.subjects.contains(*subject_id::from_raw(of.substr(16, 16)))) &&
+            (!filter.state || of.back() == static_cast<char>(*filter.state));
         if (is_wanted && listed.total++ >= wanted.offset && ids.size() < wanted.limit)
           ids.push_back(*id);
         return is_sound;

@@ -2,6 +2,7 @@
 
 #include <functional>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "proto/model/notifications/alert.hpp"
@@ -17,7 +18,7 @@ namespace statushive::storage {
 
 struct notification_filter {
   std::optional<channel_id> channel;
-  std::optional<subject_id> subject;
+  std::set<subject_id> subjects;  ///< Empty: all.
   std::optional<notification_state> state;
 };
 struct notification_page {

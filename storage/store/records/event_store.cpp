@@ -3,6 +3,16 @@
 #include "storage/store/records/bounded_table.hpp"
 
 namespace statushive::storage {
+namespace {
+
+result<event_position> position_of_key(std::string_view key) {
+  const auto index = decode_u64(key.substr(0, 8));
+  const auto n = decode_u32(key.substr(std::min<size_t>(8, key.size())));
+  if (!index || !n) return corrupt("event");
+  return event_position{*index, *n};
+}
+
+}  // namespace
 
 result<void> write_events(table_writer& rows, uint64_t index, const std::vector<event>& events,
                           timestamp now, uint64_t rows_max) {
@@ -25,19 +35,28 @@ result<void> write_events(table_writer& rows, uint64_t index, const std::vector<
 result<void> visit_events(const table_reader& rows, uint64_t index, uint32_t n,
                           const event_visitor& visit) {
   std::optional<error> failure;
-  auto scanned = rows.scan_from(
-      table::events, event_key(index, n), [&](std::string_view key, std::string_view value) {
-        const auto at_index = decode_u64(key.substr(0, 8));
-        const auto number = decode_u32(key.substr(std::min<size_t>(8, key.size())));
-        const auto seen = decode<event>(value);
-        if (!at_index || !number || !seen) {
-          failure = corrupt("event");
-          return false;
-        }
-        return visit(*at_index, *number, *seen);
-      });
+  auto scanned = rows.scan_from(table::events, event_key(index, n),
+                                [&](std::string_view key, std::string_view value) {
+                                  const auto at = position_of_key(key);
+                                  const auto seen = decode<event>(value);
+                                  if (!at || !seen) {
+                                    failure = corrupt("event");
+                                    return false;
+                                  }
+                                  return visit(at->index, at->n, *seen);
+                                });
   if (scanned && failure) return *failure;
   return scanned;
+}
+
+result<event_position> latest_event(const table_reader& rows) {
+  result<event_position> found = event_position();
+  auto scanned = rows.scan_backward(table::events, {}, [&](std::string_view key, std::string_view) {
+    found = position_of_key(key);
+    return false;
+  });
+  if (!scanned) return scanned.failure();
+  return found;
 }
 
 }  // namespace statushive::storage

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "proto/model/event.hpp"
+#include "proto/vocabulary/event_position.hpp"
 #include "storage/store/tables.hpp"
 
 namespace statushive::storage {
@@ -25,5 +26,8 @@ using event_visitor = std::function<bool(uint64_t index, uint32_t n, const event
 /// Visits the events from `index.n` on, oldest first.
 [[nodiscard]] result<void> visit_events(const table_reader& rows, uint64_t index, uint32_t n,
                                         const event_visitor& visit);
+
+/// Where the newest event is; zero without one.
+[[nodiscard]] result<event_position> latest_event(const table_reader& rows);
 
 }  // namespace statushive::storage

@@ -40,11 +40,12 @@ export async function findOverflow(page) {
 }
 
 /// What axe-core finds, best practices included.
-export async function judge(page) {
-  await page.evaluate(axe);
+export async function judge(page, options = {}) {
+  if (await page.evaluate(() => !globalThis.axe)) await page.evaluate(axe);
   // The same rules, without a selector for each element that passes.
   const violations = await page.evaluate(
-      async () => (await globalThis.axe.run({resultTypes: ['violations']})).violations);
+      async (given) => (await globalThis.axe.run({resultTypes: ['violations'], ...given})).violations,
+      options);
   return violations.map(
       (one) => `axe ${one.id}: ${one.help}: ${one.nodes.slice(0, 3).map((each) => each.html)}`);
 }

@@ -25,8 +25,8 @@ export async function startNode(folder, name, options = [], environment = {}, cl
   const node = spawn(program,
                      ['--data-dir', path.join(folder, name), '--http', '127.0.0.1:0',
                       '--node-name', name, '--cluster', cluster, ...options],
-                     {env: {...process.env, ...environment, STATUSHIVE_ADMIN_EMAIL: email,
-                            STATUSHIVE_ADMIN_PASSWORD: password},
+                     {env: {...process.env, STATUSHIVE_ADMIN_EMAIL: email,
+                            STATUSHIVE_ADMIN_PASSWORD: password, ...environment},
                       stdio: ['ignore', 'pipe', 'pipe']});
   running.add(node);
   let log = '';

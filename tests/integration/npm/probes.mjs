@@ -19,7 +19,9 @@ async function logIn({base, email, password}) {
 /// Methods that the document does not have are not there, and paths below the known ones neither.
 async function probeRoutes(base, contract) {
   const complaints = [];
-  for (const [path, item] of Object.entries(contract.document.paths)) {
+  for (const [path, own] of Object.entries(contract.document.paths)) {
+    // For other methods the `bulk` of /api/monitors/bulk is an id.
+    const item = {...contract.document.paths[path.replace(/bulk$/, '{id}')], ...own};
     const described = methods.filter((one) => item[one]);
     const allowed = [...described.map((one) => one.toUpperCase()), 'OPTIONS'];
     if (item.get) allowed.push('HEAD');
@@ -46,7 +48,7 @@ async function probeRoutes(base, contract) {
 function neededQuery(contract, operation) {
   const query = new URLSearchParams();
   for (const one of (operation.parameters ?? []).map((each) => contract.resolve(each))) {
-    if (one.in === 'query' && one.required) query.set(one.name, one.schema.enum?.[0] ?? '1');
+    if (one.in === 'query' && one.required) query.set(one.name, one.schema.enum?.[0] ?? (one.name === 'ids' ? nobody : '1'));
   }
   return query;
 }

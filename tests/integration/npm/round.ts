@@ -333,6 +333,34 @@ async function members(context: Context, api: Api) {
   await until('the node is alone again', async () => (await listed()).length === 1);
 }
 
+async function fleet(api: Api) {
+  const body = {name: 'One of many', url: 'https://shop.invalid/', timeout_ms: 1000, active: false};
+  const {monitor: {id}} = await done(api.POST('/api/monitors', {body}));
+  const {changed} = await done(api.PATCH('/api/monitors', {body: {ids: [id], set: {tags: ['many']}}}));
+  const {monitors: columns} = await done(api.GET('/api/overview'));
+  expect(changed === 1 && columns.tags[columns.id.indexOf(id)][0] === 'many', 'it has no tag', columns);
+  await done(api.GET('/api/pulses', {params: {query: {ids: id}}}));
+  await done(api.POST('/api/checks', {body}));
+  const {results: [job]} = await done(api.POST('/api/monitors/bulk', {body: {create: [{name: 'Job', url: 'push://job'}]}}));
+  const ofJob = {params: {path: {id: job.id ?? ''}}};
+  await done(api.GET('/api/monitors/{id}/push', ofJob));
+  await done(api.POST('/api/monitors/{id}/check', ofJob));
+  await done(api.DELETE('/api/monitors/{id}', ofJob));
+  for (const path of ['/api/outages', '/api/team', '/api/cluster/loads'] as const) await done(api.GET(path));
+
+  const {incident} = await done(api.POST('/api/incidents', {body: {title: 'One', message: 'Hello'}}));
+  const {incident: other} = await done(api.POST('/api/incidents', {body: {title: 'Two', monitor_id: id}}));
+  const params = {path: {id: incident.id}};
+  await done(api.POST('/api/incidents/{id}/merge', {params, body: {incident_ids: [other.id]}}));
+  await done(api.GET('/api/incidents/{id}/timeline', {params}));
+  await done(api.DELETE('/api/incidents/{id}', {params}));
+
+  const {status_page: page} = await done(api.POST('/api/status-pages', {body: {name: 'Draft'}}));
+  await done(api.POST('/api/status-pages/{id}/preview', {params: {path: {id: page.id}}, body: {theme: 'dark'}}));
+  await done(api.DELETE('/api/status-pages/{id}', {params: {path: {id: page.id}}}));
+  await done(api.DELETE('/api/monitors/{id}', {params: {path: {id}}}));
+}
+
 async function documents(api: Api) {
   for (const path of ['/healthz', '/readyz', '/openapi.json'] as const) {
     await done(api.GET(path));
@@ -353,6 +381,7 @@ export async function round(context: Context) {
   await incidents(api);
   await channels(api);
   await statusPages(api);
+  await fleet(api);
   await events(api);
   await users(api);
   await apiKeys(context, api);

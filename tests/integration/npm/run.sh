@@ -14,11 +14,12 @@ command -v node >/dev/null || fail "node is missing: run scripts/test.sh, or ins
 mkdir -p "$output"
 output=$(cd "$output" && pwd)
 # Beside the packages, because modules are looked for in the folders above a script.
-run=$packages/run-$(basename "$output")
-mkdir -p "$run"
-cp -r "$here"/notifications "$here"/*.mjs "$here"/*.ts "$here"/package.json "$run"
+run=$packages/run-$(basename "$output")/integration/npm
+mkdir -p "$run" "$run/../../bench"
+cp "$here"/../../bench/*.mjs "$run/../../bench"
+cp -r "$here"/checks "$here"/dashboard "$here"/notifications "$here"/*.mjs "$here"/*.ts "$here"/package.json "$run"
 script=run.mjs
 [[ " $* " != *" status-pages "* ]] || script=status_pages.mjs
 [[ " $* " != *" public-page "* ]] || script=public_page.mjs
 [[ "${1:-}" != *.mjs ]] || script=$1
-exec node "$run/$script" "$output" "$@"
+STATUSHIVE_SOURCE_DIR=$here/../../.. exec node "$run/$script" "$output" "$@"

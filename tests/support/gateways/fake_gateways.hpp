@@ -117,6 +117,8 @@ class fake_session_gateway final : public session_gateway {
               const std::string& source, reply<token_grant> answer) override;
   void refresh(const std::string& given_token, const std::string& source,
                reply<token_grant> answer) override;
+  [[nodiscard]] result<token_grant> resume(std::string_view) const override { return grant_answer; }
+  [[nodiscard]] result<caller> invited(std::string_view) const override { return unset_answer(); }
   [[nodiscard]] result<caller> identify(std::string_view token) const override;
   [[nodiscard]] result<std::vector<std::string>> token_keys() const override { return keys_answer; }
   void log_out(const caller& asking, logout_scope which, reply<void> answer) override;
@@ -140,6 +142,7 @@ class fake_user_gateway final : public user_gateway {
   user_changes changes;
 
   void list(const caller& asking, const user_query& wanted, reply<user_list> answer) override;
+  void team(const caller&, reply<user_list> answer) override { answer(list_answer); }
   void show(const caller& asking, const user_id& which, reply<profile> answer) override;
   void create(const caller& asking, user_draft wanted, reply<profile> answer) override;
   void update(const caller& asking, const user_id& which, user_changes wanted,
@@ -314,6 +317,7 @@ class fake_public_page_gateway final : public public_page_gateway {
   void show(const page_name& which, const page_visitor& who, reply<shared_page> answer) override;
   void follow(const std::string& slug, const page_visitor& who,
               std::optional<event_position> behind, reply<page_stream> answer) override;
+  [[nodiscard]] bool has_domain(const std::string&) const override { return false; }
   [[nodiscard]] result<status_page_spec> cover(const page_name& which) const override;
   void show_monitor(const monitor_id& which, reply<shared_page> answer) override;
   void enter(const std::string& slug, const std::string& given, const std::string& source,

@@ -30,6 +30,14 @@ class fake_incident_gateway final : public incident_gateway {
   void remove(const caller& asking, const incident_id& which, reply<void> answer) override;
   void add_update(const caller& asking, const incident_id& which, incident_note wanted,
                   reply<incident_report> answer) override;
+  void timeline(const caller&, const incident_id&,
+                reply<std::vector<timeline_entry>> answer) override {
+    answer(unset_answer());
+  }
+  void merge(const caller&, const incident_id&, std::vector<incident_id>,
+             reply<incident> answer) override {
+    answer(unset_answer());
+  }
   [[nodiscard]] bool is_hidden(const incident& /*which*/) const override { return hidden_answer; }
 
  private:

@@ -25,6 +25,11 @@ class fake_status_page_gateway final : public status_page_gateway {
   void create(const caller& asking, status_page_changes wanted, reply<status_page> answer) override;
   void update(const caller& asking, const status_page_id& which, status_page_changes wanted,
               reply<status_page> answer) override;
+  [[nodiscard]] result<page_draft> draft(const caller&, const status_page_id&,
+                                         status_page_changes) const override {
+    return unset_answer();
+  }
+  void preview(const std::string&, reply<public_page> answer) override { answer(unset_answer()); }
   void remove(const caller& asking, const status_page_id& which, reply<void> answer) override;
 
  private:

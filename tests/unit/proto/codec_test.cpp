@@ -95,6 +95,8 @@ BOOST_AUTO_TEST_CASE(every_body_has_a_sample_and_a_name_of_its_own) {
     names.insert(name_of(one.body));
   for (const auto& one : sample_commands_of_notifications())
     names.insert(name_of(one.body));
+  names.insert(name_of(sample_merge().body));
+  names.insert(name_of(sample_push().body));
   BOOST_TEST(names.size() == command_body::alternatives().size());
   BOOST_TEST(names.count("create_monitor") == 1u);
   names.clear();
@@ -261,6 +263,19 @@ BOOST_AUTO_TEST_CASE(a_command_says_which_builds_can_read_it) {
     BOOST_TEST(level_of(one) == 2u, name_of(one.body));
   for (const auto& one : sample_commands_of_notifications())
     BOOST_TEST(level_of(one) == 5u, name_of(one.body));
+  BOOST_TEST(level_of(sample_merge()) == 6u);
+  BOOST_TEST(level_of(sample_push()) == 7u);
+  std::array<create_monitor, 3> newer;
+  newer[0].spec.type = monitor_type::ping;
+  newer[1].spec.method = http_method::put;
+  newer[2].spec.redirects_max = 0;
+  for (const auto& one : newer)
+    BOOST_TEST(required_feature_level(one) == 7u);
+  update_incident many;
+  many.patch.monitors.emplace(200);
+  BOOST_TEST(required_feature_level(many) == 1u);
+  many.patch.monitors.emplace(201);
+  BOOST_TEST(required_feature_level(many) == 6u);
 }
 
 BOOST_AUTO_TEST_CASE(roles_and_assignments_that_cannot_be_are_refused) {

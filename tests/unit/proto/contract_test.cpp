@@ -108,6 +108,7 @@ BOOST_AUTO_TEST_CASE(rows_and_messages_say_the_same) {
   with.expect(channel_state::rows(), *pb::ChannelState::descriptor());
   with.expect(outbox_entry::rows(), *pb::OutboxEntry::descriptor());
   with.expect(subscriber::rows(), *pb::Subscriber::descriptor());
+  with.expect(push_state::rows(), *pb::PushState::descriptor());
   const auto& command = *pb::Command::descriptor();
   for (const auto& body : command_body::alternatives()) {
     const auto* field = command.FindFieldByNumber(static_cast<int>(body.number));

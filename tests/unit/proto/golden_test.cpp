@@ -126,4 +126,12 @@ BOOST_AUTO_TEST_CASE(notifications_have_the_bytes_that_are_on_disks) {
     expect_golden("notifications/" + std::string(name_of(one.body)), one, decode_command);
 }
 
+BOOST_AUTO_TEST_CASE(a_merge_keeps_its_bytes) {
+  expect_golden("incidents/merge_incidents", sample_merge(), decode_command);
+}
+
+BOOST_AUTO_TEST_CASE(a_push_keeps_its_bytes) {
+  expect_golden("checks/record_push", sample_push(), decode_command);
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -17,11 +17,11 @@ BOOST_AUTO_TEST_CASE(every_failure_reason_has_a_name_of_its_own) {
     ++known;
     names.insert(name_of(reason));
   }
-  BOOST_TEST(known == 45u);
+  BOOST_TEST(known == 58u);
   BOOST_TEST(names.size() == known);
   BOOST_TEST(name_of(failure_reason::blocked_address) == "blocked_address");
   BOOST_TEST(!is_known(static_cast<failure_reason>(4)));
-  BOOST_TEST(!is_known(static_cast<failure_reason>(83)));
+  BOOST_TEST(!is_known(static_cast<failure_reason>(84)));
 }
 
 BOOST_AUTO_TEST_CASE(only_our_own_trouble_is_our_own_trouble) {
@@ -29,7 +29,7 @@ BOOST_AUTO_TEST_CASE(only_our_own_trouble_is_our_own_trouble) {
     const auto reason = static_cast<failure_reason>(number);
     BOOST_TEST(is_own_trouble(reason) == (reason == failure_reason::network_unreachable ||
                                           reason == failure_reason::blocked_address ||
-                                          (number >= 80 && number <= 82)));
+                                          (number >= 80 && number <= 83)));
   }
 }
 

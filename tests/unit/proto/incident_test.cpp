@@ -81,7 +81,7 @@ BOOST_AUTO_TEST_CASE(an_incident_affects_each_monitor_once) {
   spec.monitors.push_back(numbered(1));
   BOOST_TEST(validate(spec).failure().field() == "affected_monitor_ids");
   spec.monitors.assign(incident_monitors_max + 1, numbered(3));
-  BOOST_TEST(validate(spec).failure().message().find("201") != std::string::npos);
+  BOOST_TEST(validate(spec).failure().message().find("1001") != std::string::npos);
 }
 
 BOOST_AUTO_TEST_CASE(a_message_may_have_lines_but_no_other_control_characters) {

@@ -466,6 +466,18 @@ std::vector<command> sample_commands_of_notifications() {
                                           "a@example.com"}});
 }
 
+command sample_push() {
+  return commands_of({record_push{sample_id<monitor_id>(0xe3),
+                                  {push_kind::failure, "exit code 3", std::chrono::seconds(2)}}})
+      .front();
+}
+
+command sample_merge() {
+  return commands_of(
+             {merge_incidents{sample_id<incident_id>(0xe1), {sample_id<incident_id>(0xe2)}}})
+      .front();
+}
+
 std::vector<command> sample_commands_of_several_nodes() {
   const auto made = sample_confirmed_monitor();
   auto founding = std::get<bootstrap_cluster>(sample_commands().front().body);

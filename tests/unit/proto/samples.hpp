@@ -61,4 +61,6 @@ template <class Id>
 [[nodiscard]] std::vector<command> sample_commands_of_notifications();
 [[nodiscard]] notification sample_notification();
 [[nodiscard]] alert sample_alert();
+[[nodiscard]] command sample_merge();
+[[nodiscard]] command sample_push();
 }  // namespace statushive::tests

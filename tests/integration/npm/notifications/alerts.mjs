@@ -11,7 +11,7 @@ import {Webhook} from 'standardwebhooks';
 
 import {freePort} from '../nodes.mjs';
 import {certificate} from './certificate.mjs';
-import {Rig, eventually} from './rig.mjs';
+import {Rig, eventually} from '../rig.mjs';
 
 const events = (hook) => hook.got.map((one) => JSON.parse(one.body));
 const told = (hook, type) => eventually(type, () => events(hook).find((one) => one.type === type));

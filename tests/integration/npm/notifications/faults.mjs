@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 
-import {Rig, eventually} from './rig.mjs';
+import {Rig, eventually} from '../rig.mjs';
 
 const rounds = Number(process.env.STATUSHIVE_FAULT_ROUNDS ?? 1);
 const monitors = Number(process.env.STATUSHIVE_FAULT_MONITORS ?? 40);

@@ -7,7 +7,7 @@ import PostalMime from 'postal-mime';
 import {SMTPServer} from 'smtp-server';
 
 import {certificate} from './certificate.mjs';
-import {Rig, eventually} from './rig.mjs';
+import {Rig, eventually} from '../rig.mjs';
 
 async function mailServer(rig, options) {
   const got = [];

@@ -5,7 +5,7 @@ import path from 'node:path';
 import test from 'node:test';
 import Ajv from 'ajv';
 
-import {Rig, eventually} from './rig.mjs';
+import {Rig, eventually} from '../rig.mjs';
 import {providers} from './schemas.mjs';
 
 const ajv = new Ajv();

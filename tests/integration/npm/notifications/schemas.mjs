@@ -1,4 +1,4 @@
-// What each provider takes and answers, written by hand (model-labelled) from the sources that
+// What each provider takes and answers, model-labelled, from the sources that
 // channels.toml names: the request line, the header that logs in, the body's schema, and a yes.
 const text = (maxLength = 1e6) => ({type: 'string', minLength: 1, maxLength});
 const like = (pattern) => ({type: 'string', pattern});

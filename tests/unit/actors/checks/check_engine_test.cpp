@@ -94,11 +94,20 @@ const std::vector<expectation>& expectations() {
   return table;
 }
 
-BOOST_DATA_TEST_CASE(each_odd_answer_has_its_reason, data::make(expectations()), each) {
+BOOST_DATA_TEST_CASE(each_odd_answer_has_its_reason_on_both_paths, data::make(expectations()),
+                     each) {
   odd_server server;
   running_engine running;
+  check_engine::options settings;
+  settings.has_direct_path = false;
+  running_engine by_libcurl(settings);
   const bool is_timeout = each.reason == response_timeout || each.reason == body_timeout;
   const auto outcome = running.run(server.url(each.path), is_timeout ? short_timeout : seconds(20));
+  const auto other =
+      by_libcurl.run(server.url(each.path), is_timeout ? short_timeout : seconds(20));
+  BOOST_TEST(outcome.reason == other.reason);
+  BOOST_TEST(outcome.message == other.message);
+  BOOST_TEST((outcome.status_code == other.status_code));
   BOOST_TEST(outcome.reason == each.reason);
   const auto failed = each.reason == blocked_address ? check_result::no_data : check_result::down;
   BOOST_TEST(outcome.result == (each.reason == none ? check_result::up : failed));
@@ -211,6 +220,20 @@ BOOST_AUTO_TEST_CASE(a_request_looks_as_it_should) {
   BOOST_TEST(server.latest_request().starts_with("GET /ok "));
 }
 
+BOOST_AUTO_TEST_CASE(both_paths_send_the_same_bytes) {
+  odd_server server;
+  check_engine::options settings;
+  settings.has_direct_path = false;
+  auto request = request_for(server.url("?a=%20#b"));
+  request.headers = "accept: text/html\nX-Empty:";
+  request.username = "ada";
+  (void)running_engine(settings).run(request);
+  const auto by_libcurl = server.latest_request();
+  (void)running_engine().run(request);
+  BOOST_TEST(server.requests() == 2U);
+  BOOST_TEST(server.latest_request() == by_libcurl);
+}
+
 BOOST_AUTO_TEST_CASE(a_redirected_post_keeps_its_method_only_where_it_must) {
   odd_server server;
   running_engine running;
@@ -227,9 +250,9 @@ BOOST_AUTO_TEST_CASE(a_cookie_is_kept_for_the_check_that_got_it_alone) {
   odd_server server;
   running_engine running;
   BOOST_TEST(running.run(server.url("/cookie")).result == check_result::up);
-  BOOST_TEST(server.requests() == 2U);
+  BOOST_TEST(server.requests() == 3U);  // The first found that it is one for libcurl.
   BOOST_TEST(running.run(server.url("/cookie")).result == check_result::up);
-  BOOST_TEST(server.requests() == 4U);
+  BOOST_TEST(server.requests() == 5U);
   BOOST_TEST(running.run(server.url("/ok")).result == check_result::up);
   BOOST_TEST(server.latest_request().find("Cookie") == std::string::npos);
 }
@@ -274,10 +297,10 @@ BOOST_AUTO_TEST_CASE(who_expects_a_redirect_gets_it_unfollowed) {
 
 BOOST_AUTO_TEST_CASE(redirects_are_counted_and_their_time_too) {
   odd_server server;
-  check_engine::options settings;
-  settings.redirects_max = 3;
-  running_engine running(settings);
-  const auto outcome = running.run(server.url("/loop"));
+  running_engine running;
+  auto request = request_for(server.url("/loop"));
+  request.redirects_max = 3;
+  const auto outcome = running.run(request);
   BOOST_TEST(outcome.message == "More than 3 redirects");
   BOOST_TEST(server.requests() == 4U);
   const auto slow = running.run(server.url("/redirect?to=/redirect?to=/slow/200"));
@@ -291,15 +314,16 @@ BOOST_AUTO_TEST_CASE(redirects_are_counted_and_their_time_too) {
 
 BOOST_AUTO_TEST_CASE(a_body_is_read_up_to_its_bound) {
   odd_server server;
-  check_engine::options settings;
-  settings.body_bytes_max = 5;
-  running_engine running(settings);
-  BOOST_TEST(running.run(server.url("/ok")).result == check_result::up);
+  running_engine running;
+  const auto reason_of = [&](const char* path, uint32_t bytes_max) {
+    auto request = request_for(server.url(path));
+    request.body_bytes_max = bytes_max;
+    return running.run(request).reason;
+  };
+  BOOST_TEST(reason_of("/ok", 5) == none);
   // Cut before the stall, so it is not seen.
-  settings.body_bytes_max = 3;
-  running_engine cutting(settings);
-  BOOST_TEST(cutting.run(server.url("/stalled"), short_timeout).result == check_result::up);
-  BOOST_TEST(cutting.run(server.url("/status/500")).reason == http_status);
+  BOOST_TEST(reason_of("/stalled", 3) == none);
+  BOOST_TEST(reason_of("/status/500", 3) == http_status);
 }
 
 BOOST_AUTO_TEST_CASE(an_address_that_is_not_allowed_is_never_contacted) {
@@ -399,7 +423,9 @@ BOOST_FIXTURE_TEST_CASE(the_good_one_of_several_addresses_is_used, named_world) 
   BOOST_TEST(running.run(url("bad.test")).reason == blocked_address);
 }
 
-BOOST_FIXTURE_TEST_CASE(the_next_of_several_permitted_addresses_is_tried, named_world) {
+BOOST_DATA_TEST_CASE_F(named_world, the_next_of_several_permitted_addresses_is_tried,
+                       data::make({0, 1}), is_direct) {
+  settings.has_direct_path = is_direct != 0;
   names.add("dual.test", {"127.0.0.1", "::1"});  // Nothing listens on ::1.
   names.add("many.test", {"127.0.0.2", "127.0.0.3", "127.0.0.1"});
   running_engine running(settings, {"127.0.0.0/8", "::1"});
@@ -415,13 +441,15 @@ BOOST_FIXTURE_TEST_CASE(the_next_of_several_permitted_addresses_is_tried, named_
   BOOST_TEST(running.run(url("many.test")).reason == connect_refused);
 }
 
-BOOST_FIXTURE_TEST_CASE(an_address_that_does_not_answer_leaves_time_for_the_next, named_world) {
+BOOST_DATA_TEST_CASE_F(named_world, an_address_that_does_not_answer_leaves_time_for_the_next,
+                       data::make({0, 1}), is_direct) {
+  settings.has_direct_path = is_direct != 0;
   const black_hole silent("127.0.0.2", server.port());
   names.add("half.test", {"127.0.0.2", "127.0.0.1"});
   running_engine running(settings, {"127.0.0.0/8"});
   const auto outcome = running.run(url("half.test"), milliseconds(2'000));
   BOOST_TEST(outcome.result == check_result::up, outcome.message);
-  BOOST_TEST(outcome.response_time.count() >= 900);
+  BOOST_TEST(outcome.response_time.count() >= (settings.has_direct_path ? 250 : 900));
   names.add("none.test", {"127.0.0.2", "127.0.0.2"});
   const auto late = running.run(url("none.test"), short_timeout);
   BOOST_TEST(late.reason == connect_timeout);

@@ -218,7 +218,7 @@ BOOST_FIXTURE_TEST_CASE(a_new_authority_counts_from_the_next_check_on, trusted_w
   another.save(file);
   tls_trust trust(file);
   event_loop loop;
-  transfer_set transfers(loop, trust, 1 << 20);
+  transfer_set transfers(loop, trust);
   tls_server::options how;
   how.who = &good;
   const tls_server server(how);

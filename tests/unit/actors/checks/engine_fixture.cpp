@@ -50,6 +50,8 @@ checks::transfer_spec spec_for(const std::string& url, const address_policy& pol
   wanted.url = url;
   wanted.accepted_statuses = default_accepted_statuses;
   wanted.is_tls = target.is_tls;
+  wanted.host = target.host;
+  wanted.headers = "Connection: close\r\n";
   wanted.port = target.port;
   wanted.addresses = {*ip_address::parse("127.0.0.1")};
   wanted.time_left = wanted.time_to_connect = std::chrono::seconds(20);

@@ -34,7 +34,7 @@ struct requests {
   address_policy policy = tests::policy_allowing({"127.0.0.0/8", "::1"});
   event_loop loop;
   tls_trust trust{""};
-  transfer_set transfers{loop, trust, 1 << 20};
+  transfer_set transfers{loop, trust};
 };
 
 BOOST_FIXTURE_TEST_CASE(a_refused_address_gets_no_socket_even_if_it_was_passed_on, requests) {

@@ -319,9 +319,9 @@ BOOST_AUTO_TEST_CASE(statistics_count_whole_hours_and_are_answered_at_once) {
   BOOST_TEST(found.measured.response_ms_average.value() == 21u);
   BOOST_TEST(found.measured.response_ms_min.value() == 10u);
   BOOST_TEST(found.measured.response_ms_max.value() == 31u);
-  BOOST_TEST(found.response_ms_p50.value() == 10u);
-  BOOST_TEST(found.response_ms_p95.value() == 31u);
-  BOOST_TEST(found.response_ms_p99.value() == 31u);
+  BOOST_TEST(found.measured.response_ms_p50.value() == 10u);
+  BOOST_TEST(found.measured.response_ms_p95.value() == 31u);
+  BOOST_TEST(found.measured.response_ms_p99.value() == 31u);
   // The next hour has left the first heartbeat behind.
   time.advance(1h);
   BOOST_TEST(statistics(subject, 24h).measured.checks.total() == 3u);
@@ -336,15 +336,15 @@ BOOST_AUTO_TEST_CASE(percentiles_are_never_beyond_what_was_measured) {
   heartbeats.beats[0].response_time = 1023ms;
   heartbeats.beats[1].response_time = 2048ms;
   const auto found = statistics(subject, 24h);
-  BOOST_TEST(found.response_ms_p50.value() == 1023u);
-  BOOST_TEST(found.response_ms_p99.value() == 2048u);
+  BOOST_TEST(found.measured.response_ms_p50.value() == 1023u);
+  BOOST_TEST(found.measured.response_ms_p99.value() == 2048u);
   // Of the first day responses count that its hours in the window have none of.
   check(subject, 1, check_result::down);
   heartbeats.responses_of_day.add(500);
   heartbeats.beats.erase(heartbeats.beats.begin(), heartbeats.beats.begin() + 2);
   const auto none = statistics(subject, 24h);
   BOOST_TEST(!none.measured.response_ms_average.has_value());
-  BOOST_TEST(!none.response_ms_p50.has_value());
+  BOOST_TEST(!none.measured.response_ms_p50.has_value());
 }
 
 BOOST_AUTO_TEST_CASE(statistics_without_checks_are_empty_and_not_zero) {
@@ -354,7 +354,7 @@ BOOST_AUTO_TEST_CASE(statistics_without_checks_are_empty_and_not_zero) {
   BOOST_TEST(!found.measured.uptime_basis_points.has_value());
   BOOST_TEST(!found.measured.response_ms_average.has_value());
   BOOST_TEST(!found.measured.response_ms_min.has_value());
-  BOOST_TEST(!found.response_ms_p50.has_value());
+  BOOST_TEST(!found.measured.response_ms_p50.has_value());
   BOOST_TEST((found.downtime == 0s));
   check(subject, 1, check_result::down);
   const auto down = statistics(subject, 24h);

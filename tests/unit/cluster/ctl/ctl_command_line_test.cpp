@@ -60,7 +60,8 @@ BOOST_AUTO_TEST_CASE(a_wrong_line_is_a_usage_error_that_says_where) {
         "statushivectl --help\n");
   check("monitor drop x",
         "error: statushivectl monitor: 'drop' is given where one of these is needed: "
-        "list, show, create, update, pause, resume, delete, stats, export\nhint: statushivectl "
+        "list, show, create, update, update-tagged, pause, resume, delete, stats, export, "
+        "outages, check, push-url\nhint: statushivectl "
         "monitor --help\n");
   check("monitor create Shop",
         "error: statushivectl monitor create: URL is required\n"

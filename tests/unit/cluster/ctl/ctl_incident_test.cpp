@@ -30,7 +30,7 @@ BOOST_AUTO_TEST_CASE(incidents_are_a_table) {
              "ID  STATUS      SEVERITY  STARTED  RESOLVED  TITLE\n"
              "i1  resolved    major     T1       T2        Orders fail\n"
              "i2  identified  minor     T3       -         Slow\n");
-  BOOST_TEST(run("incident list --status open") == 2);
+  BOOST_TEST(run("incident list --status closed") == 2);
 }
 
 BOOST_AUTO_TEST_CASE(an_incident_is_shown_with_its_updates) {

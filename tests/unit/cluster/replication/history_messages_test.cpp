@@ -115,16 +115,19 @@ BOOST_AUTO_TEST_CASE(no_more_monitors_are_asked_about_than_an_answer_holds) {
   std::vector<monitor_number> monitors;
   while (monitors.size() < monitors_per_question_max)
     monitors.emplace_back(static_cast<uint32_t>(monitors.size() + 1));
-  BOOST_TEST((*decode_latest_question(encode_latest_question(monitors)) == monitors));
+  BOOST_TEST((*decode_latest_question(encode_latest_question({monitors, 1})) ==
+              latest_question{monitors, 1}));
+  BOOST_TEST(!decode_latest_question(encode_latest_question({monitors, heartbeats_per_answer_max}))
+                  .has_value());
   monitors.emplace_back(1'000'000);
-  BOOST_TEST(!decode_latest_question(encode_latest_question(monitors)).has_value());
+  BOOST_TEST(!decode_latest_question(encode_latest_question({monitors})).has_value());
 }
 
 BOOST_AUTO_TEST_CASE(bytes_that_are_no_message_are_refused_or_another_one) {
   std::mt19937_64 random(told_seed());
   const auto asked = encode(question_of(kind::series));
   const auto found = encode(full_answer());
-  const auto latest = encode_latest_question({monitor_number(1), monitor_number(300)});
+  const auto latest = encode_latest_question({{monitor_number(1), monitor_number(300)}, 9});
   const auto beats = encode_heartbeats({up_at(1, 60), down_at(2, 60)});
   size_t refused = 0;
   const auto count = [&](const auto& decoded) {

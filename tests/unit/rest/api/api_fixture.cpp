@@ -101,7 +101,9 @@ rest::api_gateways api_fixture::gateways() {
           settings,     audit,
           cluster,      storage,
           backups,      public_pages,
-          events,       notifications};
+          events,       notifications,
+          fleet,        fleet,
+          fleet};
 }
 
 http::response api_fixture::call(http::method method, const std::string& target,

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "rest/handlers/api.hpp"
+#include "tests/support/gateways/fake_fleet_gateway.hpp"
 #include "tests/support/gateways/fake_gateways.hpp"
 #include "tests/support/gateways/fake_incident_gateways.hpp"
 #include "tests/support/gateways/fake_notification_gateway.hpp"
@@ -46,6 +47,7 @@ class api_fixture {
   fake_public_page_gateway public_pages;
   fake_event_gateway events;
   fake_notification_gateway notifications;
+  fake_fleet_gateway fleet;
   virtual_clock time;
   rest::request_limits limits{time};
   /// Of what goes wrong, and of errors that the route does not declare.

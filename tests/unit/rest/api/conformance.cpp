@@ -59,13 +59,15 @@ std::string value_fault(const field& about, field_type type, const json_value& v
 std::string object_fault(std::span<const field> fields, const json_value& value) {
   const auto* members = value.members();
   if (members == nullptr) return "the answer is no object";
-  for (size_t i = 0; i < fields.size(); ++i) {
+  size_t i = 0;
+  for (const auto& about : fields) {
     const auto name = i < members->size() ? (*members)[i].first : std::string("nothing");
-    if (name != fields[i].name) return std::string(fields[i].name) + " is missing before " + name;
-    auto fault = value_fault(fields[i], fields[i].type, (*members)[i].second);
+    if (name != about.name && about.is_sparse) continue;
+    if (name != about.name) return std::string(about.name) + " is missing before " + name;
+    auto fault = value_fault(about, about.type, (*members)[i++].second);
     if (!fault.empty()) return fault;
   }
-  return members->size() == fields.size() ? "" : (*members)[fields.size()].first + " is undeclared";
+  return members->size() == i ? "" : (*members)[i].first + " is undeclared";
 }
 
 bool has_header(const http::response& answer, std::string_view name) {

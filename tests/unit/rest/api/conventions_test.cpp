@@ -101,7 +101,7 @@ BOOST_AUTO_TEST_CASE(the_apikey_guards_what_lies_under_api_and_auth_and_nothing_
     if (const auto id = target.find(":id"); id != std::string::npos)
       target.replace(id, 3, sample_id);
     const bool is_guarded =
-        !about.is_for_visitors && (target.starts_with("/api/") || target.starts_with("/auth/"));
+        target.starts_with("/auth/") || (!about.is_for_visitors && target.starts_with("/api/"));
     const auto answer = call(about.method, target, {.token = "admin-token", .body = "{}"});
     BOOST_TEST((member_of(answer, "code") == "missing_apikey") == is_guarded, target);
   }

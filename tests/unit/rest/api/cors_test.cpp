@@ -180,7 +180,7 @@ BOOST_AUTO_TEST_CASE(errors_can_be_read_too_also_those_before_any_route) {
   const auto unknown = ask_from(page, "GET /nope");
   BOOST_TEST(unknown.status == 404);
   BOOST_TEST(allowed(unknown) == page);
-  BOOST_TEST(allowed(ask_from(page, "PATCH /api/monitors")) == page);
+  BOOST_TEST(allowed(ask_from(page, "PUT /api/monitors")) == page);
   const auto large = ask_from(page, "POST /api/monitors", "Content-Length: 99999999\r\n");
   BOOST_TEST(large.status == 413);
   BOOST_TEST(allowed(large) == page);
@@ -194,9 +194,9 @@ BOOST_AUTO_TEST_CASE(the_observer_sees_every_answer_by_its_pattern) {
   BOOST_TEST(ask("GET /healthz").status == 200);
   BOOST_TEST(ask(std::string("GET /api/monitors/") + sample_id).status == 401);
   BOOST_TEST(ask("GET /nope/4711").status == 404);
-  BOOST_TEST(ask("PATCH /api/monitors").status == 405);
+  BOOST_TEST(ask("PUT /api/monitors").status == 405);
   const std::vector<std::string> expected = {"GET /healthz 200", "GET /api/monitors/:id 401",
-                                             "GET  404", "PATCH /api/monitors 405"};
+                                             "GET  404", "PUT /api/monitors 405"};
   BOOST_TEST(seen() == expected, boost::test_tools::per_element());
 }
 

@@ -92,9 +92,10 @@ BOOST_AUTO_TEST_CASE(no_answer_declares_a_password_or_a_hash) {
     for (const auto& one : route.answer.fields) {
       const auto members = one.members != nullptr ? one.members() : std::vector<field>();
       for (const auto& member : members) {
-        // Whether there is one is no secret.
+        // Whether there is one is no secret; a secret row shows no more than that.
         const bool is_password = member.name.find("password") != std::string_view::npos &&
-                                 member.type != field_type::boolean;
+                                 member.type != field_type::boolean &&
+                                 !(member.is_secret && member.is_sparse);
         BOOST_TEST(!is_password, route.pattern);
         BOOST_TEST(member.name.find("hash") == std::string_view::npos, route.pattern);
       }
@@ -120,7 +121,9 @@ BOOST_AUTO_TEST_CASE(resources_take_part_in_the_conventions_that_concern_them) {
   using enum rest::conditions;
   for (const auto& route : descriptions) {
     const bool is_creation = route.answer.status == 201;
-    const bool is_change = route.method == http::method::put || route.method == http::method::del;
+    const bool is_sign_out = route.pattern == "/auth/v1/session";  // A session has no revisions.
+    const bool is_change =
+        route.method == http::method::put || (route.method == http::method::del && !is_sign_out);
     const auto wanted = is_creation ? idempotency_key : is_change ? if_match : none;
     BOOST_TEST((route.conditions == wanted), route.pattern);
     const bool is_paged =

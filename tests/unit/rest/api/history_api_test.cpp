@@ -35,9 +35,9 @@ window_statistics sample_statistics() {
   shown.from = moment - std::chrono::days(30);
   shown.to = moment;
   shown.measured = sample_span();
-  shown.response_ms_p50 = 231;
-  shown.response_ms_p95 = 410;
-  shown.response_ms_p99 = 780;
+  shown.measured.response_ms_p50 = 231;
+  shown.measured.response_ms_p95 = 410;
+  shown.measured.response_ms_p99 = 780;
   shown.downtime = 240s;
   shown.incidents = 1;
   return shown;
@@ -206,19 +206,25 @@ BOOST_AUTO_TEST_CASE(a_table_has_a_header_and_nothing_that_a_spreadsheet_would_r
   BOOST_TEST(header_of(answer, "Content-Disposition") ==
              "attachment; filename=\"heartbeats-" + std::string(sample_id) + ".csv\"");
   const std::string when = "2023-11-14T22:14:20.000Z,2023-11-14T22:14:20.007Z,";
-  BOOST_TEST(answer.body ==
-             "slot,checked_at,state,status,response_time,status_code,reason,message,node,attempt"
-             "\r\n" +
-                 when + "up,1,234,200,,,\"node-a\",1\r\n" + when +
-                 "degraded,1,234,200,,,\"node-a\",2\r\n" + when +
-                 "down,0,234,,http_protocol,\"'=cmd|' /C calc'!A1, \"\"quoted\"\"\r\nbad: "
-                 "\xef\xbf\xbd\xc3\xa9\",\"'@node\",1\r\n" +
-                 when + "no_data,,234,,overloaded,\"nobody listens on port 443\",\"node-b\",1\r\n");
+  BOOST_TEST(
+      answer.body ==
+      "slot,checked_at,state,status,response_time,status_code,reason,message,node,attempt"
+      ",dns_ms,connect_ms,tls_ms,first_byte_ms,certificate_expires_at,certificate_issuer\r\n" +
+          when + "up,1,234,200,,,\"node-a\",1,,,,,,\r\n" + when +
+          "degraded,1,234,200,,,\"node-a\",2,,,,,,\r\n" + when +
+          "down,0,234,,http_protocol,\"'=cmd|' /C calc'!A1, \"\"quoted\"\"\r\nbad: "
+          "\xef\xbf\xbd\xc3\xa9\",\"'@node\",1,,,,,,\r\n" +
+          when + "no_data,,234,,overloaded,\"nobody listens on port 443\",\"node-b\",1,,,,,,\r\n");
 }
 
 BOOST_AUTO_TEST_CASE(a_table_has_the_fields_of_a_heartbeat) {
   const auto opening = rest::format_of(rest::export_kind::csv).opening;
-  const auto fields = rest::heartbeat_resource().shown_fields();
+  auto fields = rest::heartbeat_resource().shown_fields();
+  const auto parts = std::ranges::find(fields, "timings", &field::name)->members();
+  fields.insert(fields.end(), parts.begin(), parts.end());
+  // The total is `response_time`.
+  std::erase_if(fields,
+                [](const field& one) { return one.name == "timings" || one.name == "total_ms"; });
   for (const auto& about : fields) {
     const auto name = std::string(about.name);
     const bool is_there = (',' + opening).find(',' + name + ',') != std::string::npos ||
@@ -231,9 +237,10 @@ BOOST_AUTO_TEST_CASE(a_table_has_the_fields_of_a_heartbeat) {
 BOOST_AUTO_TEST_CASE(an_export_without_heartbeats_is_an_empty_table) {
   history.export_answer = std::vector<shown_heartbeat>();
   const auto answer = get_from(one + "/export?format=csv");
-  BOOST_TEST(answer.body ==
-             "slot,checked_at,state,status,response_time,status_code,reason,message,node,attempt"
-             "\r\n");
+  BOOST_TEST(
+      answer.body ==
+      "slot,checked_at,state,status,response_time,status_code,reason,message,node,attempt"
+      ",dns_ms,connect_ms,tls_ms,first_byte_ms,certificate_expires_at,certificate_issuer\r\n");
 }
 
 BOOST_AUTO_TEST_CASE(an_export_that_cannot_go_on_breaks_off) {

@@ -174,7 +174,8 @@ BOOST_AUTO_TEST_CASE(incidents_are_listed_by_status_and_monitor) {
   BOOST_TEST(incidents.query.monitor.value().str() == first_monitor);
   BOOST_TEST(incidents.query.limit == 100);
   BOOST_TEST(incidents.query.offset == 3);
-  for (const auto* query : {"?status=open", "?limit=0", "?limit=101", "?monitor_id=x", "?page=2"}) {
+  for (const auto* query :
+       {"?status=closed", "?limit=0", "?limit=101", "?monitor_id=x", "?page=2"}) {
     BOOST_TEST(status_at(std::string(all) + query) == 400, query);
   }
 }

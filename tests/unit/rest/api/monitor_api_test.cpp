@@ -26,21 +26,20 @@ BOOST_AUTO_TEST_CASE(a_new_monitor_has_what_the_body_says) {
   BOOST_TEST(is_golden("monitor", answer.body));
   const auto& draft = monitors.draft;
   BOOST_TEST(draft.has_interval);
-  const monitor_spec wanted{.name = "My Site",
-                            .type = monitor_type::http,
-                            .url = "https://example.com",
-                            .method = http_method::head,
-                            .interval = std::chrono::seconds(300),
-                            .timeout = std::chrono::milliseconds(5000),
-                            .expected_status = 204,
-                            .accepted_statuses = {},
-                            .active = false,
-                            .retries = 2,
-                            .retry_interval = std::chrono::seconds(20),
-                            .opens_incidents = false,
-                            .incident_severity = incident_severity::critical,
-                            .confirmations = 3,
-                            .tags = {}, .send = {}, .expect = {}};
+  monitor_spec wanted;
+  wanted.name = "My Site";
+  wanted.type = monitor_type::http;
+  wanted.url = "https://example.com";
+  wanted.method = http_method::head;
+  wanted.interval = std::chrono::seconds(300);
+  wanted.timeout = std::chrono::milliseconds(5000);
+  wanted.expected_status = 204;
+  wanted.active = false;
+  wanted.retries = 2;
+  wanted.retry_interval = std::chrono::seconds(20);
+  wanted.opens_incidents = false;
+  wanted.incident_severity = incident_severity::critical;
+  wanted.confirmations = 3;
   BOOST_TEST((draft.spec == wanted));
 }
 
@@ -80,7 +79,7 @@ BOOST_AUTO_TEST_CASE(a_bad_field_is_refused_by_name_in_both_creation_and_change)
       {R"("confirm":-1)", "confirm"},
       {R"("confirm":5)", "confirm"},
       {R"("incident_severity":"grave")", "incident_severity"},
-      {R"("method":"PUT")", "method"},
+      {R"("method":"TRACE")", "method"},
       {R"("method":"got")", "method"},
       {R"("type":"telex")", "type"},
       {R"("active":"maybe")", "active"},

@@ -3,6 +3,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "proto/fields/meant.hpp"
+#include "proto/model/checks/check_types.hpp"
 #include "rest/json/monitor_fields.hpp"
 
 namespace statushive::rest {
@@ -399,12 +400,24 @@ BOOST_AUTO_TEST_CASE(what_the_description_of_a_monitor_says_of_defaults_is_what_
   }
 }
 
+BOOST_AUTO_TEST_CASE(a_field_that_answers_leave_out_has_the_default_that_is_documented) {
+  for (const auto& about : monitor_resource().fields()) {
+    if (!about.is_sparse) continue;
+    const json_value body(
+        json_value::object{{std::string(about.name), parse_json(about.fallback).value()}});
+    BOOST_TEST((draft_of(monitor_resource().take(body)).spec == monitor_spec()), about.name);
+  }
+}
+
 BOOST_AUTO_TEST_CASE(whatever_the_description_admits_the_model_admits_too) {
   for (const auto& about : monitor_resource().fields()) {
     if (about.type != field_type::integer || about.use != field_use::optional) continue;
+    const auto* url = has_field(monitor_type::http, about.name)   ? "https://example.com"
+                      : has_field(monitor_type::ping, about.name) ? "ping://example.com"
+                                                                  : "push://job";
     for (const auto edge : {about.low, about.high}) {
       const json_value body(json_value::object{{"name", json_value("n")},
-                                               {"url", json_value("https://example.com")},
+                                               {"url", json_value(url)},
                                                {std::string(about.name), json_value(edge)}});
       // Bounded by the interval as well.
       if (about.name == "retry_interval_seconds" && edge == about.high) continue;

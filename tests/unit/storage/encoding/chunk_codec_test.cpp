@@ -287,10 +287,10 @@ BOOST_AUTO_TEST_CASE(hours_of_a_monitor_begin_with_the_same_bytes) {
   BOOST_TEST((bytes != next));
 }
 
-BOOST_AUTO_TEST_CASE(a_chunk_of_another_version_or_with_flags_is_newer_and_not_damaged) {
+BOOST_AUTO_TEST_CASE(a_chunk_of_another_version_or_with_unknown_flags_is_newer_and_not_damaged) {
   const auto bytes = encode_chunk(hour, ordinary_hour());
   BOOST_TEST_REQUIRE(bytes[0] == 0x10);
-  for (const int first : {0x20, 0xf0, 0x11, 0x18}) {
+  for (const int first : {0x20, 0xf0, 0x12, 0x18}) {
     auto other = bytes;
     other[0] = static_cast<char>(first);
     const auto newer = decode_chunk(monitor_number(9), hour, other);

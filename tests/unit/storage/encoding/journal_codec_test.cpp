@@ -243,7 +243,7 @@ BOOST_AUTO_TEST_CASE(an_entry_of_another_version_or_with_unknown_flags_is_newer_
     BOOST_TEST((newer.failure().code() == errc::failed_precondition));
     BOOST_TEST(newer.failure().reason() == "heartbeat_database_newer");
   };
-  for (const int first : {0x21, 0x28, 0x30, 0x3f, 0xf0}) {
+  for (const int first : {0x22, 0x28, 0x30, 0x3f, 0xf0}) {
     auto entry = valid_entry();
     entry[0] = static_cast<char>(first);
     check_newer(entry);

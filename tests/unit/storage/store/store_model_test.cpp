@@ -40,11 +40,8 @@ void expect_lists(const store_fixture& state, const random_commands& model) {
     for (const std::optional<bool> active :
          {std::optional<bool>(), std::optional(true), std::optional(false)}) {
       const auto listed = list_monitors(state.view(), account, {active}, {10'000, 0}).value();
-      std::vector<monitor_id> ids;
-      for (const auto& one : listed.monitors)
-        ids.push_back(one.id);
       const auto wanted = expected_list(model, account, active);
-      BOOST_REQUIRE((ids == wanted));
+      BOOST_REQUIRE((listed.ids == wanted));
       BOOST_REQUIRE(listed.total == wanted.size());
     }
   }

@@ -23,8 +23,8 @@ struct founded : store_fixture {
   [[nodiscard]] std::string names(const monitor_filter& filter, const page& wanted) const {
     std::string all;
     const auto listed = list_monitors(view(), owner.id, filter, wanted).value();
-    for (const auto& one : listed.monitors)
-      all += one.spec.name + ' ';
+    for (const auto& id : listed.ids)
+      all += stored(id).spec.name + ' ';
     return all + std::to_string(listed.total);
   }
   /// Rows of resources: without events, audit, answers and their marks.
@@ -247,8 +247,8 @@ BOOST_FIXTURE_TEST_CASE(a_list_is_ordered_by_name_then_id, founded) {
   for (const auto* name : {"b", "a", "\xc3\xa9", "ab", "B", "a"})
     add_monitor(name);
   BOOST_TEST(names({}, {}) == "B a a ab b \xc3\xa9 6");
-  const auto listed = list_monitors(view(), owner.id, {}, {}).value().monitors;
-  BOOST_TEST(listed[1].id < listed[2].id);
+  const auto listed = list_monitors(view(), owner.id, {}, {}).value().ids;
+  BOOST_TEST(listed[1] < listed[2]);
 }
 
 BOOST_FIXTURE_TEST_CASE(a_page_shows_its_part_of_the_filtered_list, founded) {
@@ -296,7 +296,7 @@ BOOST_FIXTURE_TEST_CASE(a_list_shows_no_other_account, founded) {
   BOOST_TEST(refusal(acting(stranger), body).empty());
   add_monitor("ours");
   BOOST_TEST(names({}, {}) == "ours 1");
-  BOOST_TEST(list_monitors(view(), stranger.account, {}, {})->monitors.size() == 1u);
+  BOOST_TEST(list_monitors(view(), stranger.account, {}, {})->ids.size() == 1u);
 }
 
 BOOST_FIXTURE_TEST_CASE(a_page_reads_no_more_rows_than_offset_and_limit, founded) {
@@ -304,11 +304,11 @@ BOOST_FIXTURE_TEST_CASE(a_page_reads_no_more_rows_than_offset_and_limit, founded
     add_monitor("m" + std::to_string(i), i % 100 == 0);
   const auto state = view();
   rows.reset_counters();
-  BOOST_TEST(list_monitors(state, owner.id, {}, {10, 20})->monitors.size() == 10u);
+  BOOST_TEST(list_monitors(state, owner.id, {}, {10, 20})->ids.size() == 10u);
   BOOST_TEST(rows.scanned_rows() == 30u);
-  BOOST_TEST(rows.point_reads() == 11u);
+  BOOST_TEST(rows.point_reads() == 1u);
   rows.reset_counters();
-  BOOST_TEST(list_monitors(state, owner.id, {true}, {2, 1})->monitors.size() == 2u);
+  BOOST_TEST(list_monitors(state, owner.id, {true}, {2, 1})->ids.size() == 2u);
   BOOST_TEST(rows.scanned_rows() == 3u);
 }
 
@@ -391,7 +391,8 @@ BOOST_FIXTURE_TEST_CASE(a_damaged_row_is_corruption_and_not_an_absent_monitor, f
   const auto made = add_monitor();
   rows.put(table_prefix(first_generation, table::monitors) + std::string(made.id.raw()), "\xff");
   BOOST_TEST((find_monitor(view(), made.id).failure().code() == errc::corruption));
-  BOOST_TEST((list_monitors(view(), owner.id, {}, {}).failure().code() == errc::corruption));
+  BOOST_TEST((list_monitors(view(), owner.id, {{}, {}, made.spec.name}, {}).failure().code() ==
+              errc::corruption));
   BOOST_TEST((visit_monitors(view(), [](const monitor&) { return true; }).failure().code() ==
               errc::corruption));
   const auto applied = apply_bytes(encode(ask(by_node(), delete_monitor{made.id})));

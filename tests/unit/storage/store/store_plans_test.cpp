@@ -109,7 +109,7 @@ BOOST_FIXTURE_TEST_CASE(a_smaller_plan_pauses_the_newest_monitors, founded) {
   BOOST_TEST((history[0].to == monitor_state::paused));
   const auto listed = list_monitors(view(), customer.account, {false}, {}).value();
   BOOST_TEST(listed.total == 3u);
-  BOOST_TEST(listed.monitors.size() == 3u);
+  BOOST_TEST(listed.ids.size() == 3u);
   // A monitor that stays active keeps its state.
   BOOST_TEST((stored(made[0].id).standing == made[0].standing));
 }

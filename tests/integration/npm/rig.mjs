@@ -7,7 +7,7 @@ import os from 'node:os';
 import path from 'node:path';
 import {setTimeout as pause} from 'node:timers/promises';
 
-import {email, password, startNode} from '../nodes.mjs';
+import {email, password, startNode} from './nodes.mjs';
 
 /// What `look` answers as soon as that is something.
 export async function eventually(what, look, seconds = 60) {
@@ -19,7 +19,7 @@ export async function eventually(what, look, seconds = 60) {
 }
 
 export class Rig {
-  folder = fs.mkdtempSync(path.join(os.tmpdir(), 'statushive-notifications-'));
+  folder = fs.mkdtempSync(path.join(os.tmpdir(), 'statushive-rig-'));
   nodes = [];
   endings = [];
 

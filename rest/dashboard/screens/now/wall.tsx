@@ -1,0 +1,54 @@
+import type {VNode} from 'preact';
+
+import {Comb} from '../../charts/comb';
+import {now} from '../../live/connection';
+import {inState, isLoaded, rows} from '../../live/fleet';
+import {Link} from '../../parts/controls';
+import {Head} from '../../parts/layout';
+import {Loading} from '../../parts/loaded';
+import {Lasting, Text} from '../../parts/text';
+import {whyOf} from '../../parts/troubles';
+import {clock} from '../../words/format';
+import {cellsMax, groupsOf, worstOf} from './hive';
+import {verdict} from './verdict';
+
+const Clock = (): VNode => (
+  <Link to="/" class="plain">
+    {clock(now.value)}
+  </Link>
+);
+
+/** For a screen across the room: nothing but state, as large as it goes. */
+export function Wall(): VNode {
+  if (!isLoaded.value) return <Loading />;
+  const all = groupsOf(rows.value).flatMap(([, group]) => group);
+  const perCell = Math.max(1, Math.ceil(all.length / cellsMax));
+  const states = Array.from({length: Math.ceil(all.length / perCell)}, (_, at) =>
+    worstOf(all.slice(at * perCell, (at + 1) * perCell)),
+  );
+  return (
+    <div class="wall">
+      <Head {...verdict()}>
+        <Clock />
+      </Head>
+      <ul>
+        {inState('down')
+          .slice(0, 6)
+          .map((row) => (
+            <li key={row.id}>
+              <b class="cut">
+                <Text of={row.name} />
+              </b>
+              <span>
+                {whyOf(row)} · <Lasting from={row.since} />
+              </span>
+            </li>
+          ))}
+      </ul>
+      <Comb
+        states={states}
+        columns={Math.max(1, Math.round(Math.sqrt((1.25 * states.length * innerWidth) / innerHeight)))}
+      />
+    </div>
+  );
+}
