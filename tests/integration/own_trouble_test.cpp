@@ -26,6 +26,7 @@ using tests::machine_network;
 
 constexpr size_t machines = 3;
 constexpr size_t sites = 12;
+constexpr size_t sites_max = 200;
 /// In the namespace of the test.
 constexpr const char* site_addresses[] = {"10.77.0.2", "10.77.0.3", "10.77.0.4"};
 /// Who has the trouble once there are three.
@@ -58,53 +59,74 @@ struct world {
     cluster.add();
   }
 
-  void watch_sites() {
-    boost::json::array ids;
-    for (size_t i = 0; i < sites; ++i) {
-      const auto name = "site" + std::to_string(i) + ".test";
-      const auto url = servers[i % servers.size()]->url("/");
-      const auto address = url.substr(7, url.find(':', 7) - 7);
-      names->add(name, {address}, 1s);
-      const auto answer = cluster.client(0).post(
-          "/api/monitors", object{{"name", name},
-                                  {"url", "http://" + name + url.substr(7 + address.size())},
-                                  {"interval_seconds", 1},
-                                  {"timeout_ms", 3000}});
-      BOOST_REQUIRE_MESSAGE(answer.status == 201, answer.body);
-      monitors.emplace_back(answer.json().at("monitor").at("id").as_string());
-      ids.emplace_back(monitors.back());
-    }
-    const auto page = cluster.client(0).post(
-        "/api/status-pages",
-        object{{"name", "Acme"}, {"slug", "acme"}, {"monitor_ids", ids}, {"is_public", true}});
-    BOOST_REQUIRE_MESSAGE(page.status == 201, page.body);
+  void watch_one_more() {
+    const auto name = "site" + std::to_string(monitors.size()) + ".test";
+    const auto url = servers[monitors.size() % servers.size()]->url("/");
+    const auto address = url.substr(7, url.find(':', 7) - 7);
+    names->add(name, {address}, 1s);
+    const auto answer = cluster.client(0).post(
+        "/api/monitors", object{{"name", name},
+                                {"url", "http://" + name + url.substr(7 + address.size())},
+                                {"interval_seconds", 1},
+                                {"timeout_ms", 3000}});
+    BOOST_REQUIRE_MESSAGE(answer.status == 201, answer.body);
+    monitors.emplace_back(answer.json().at("monitor").at("id").as_string());
+  }
+
+  void await_all_up() {
     BOOST_REQUIRE(
         eventually(60s, [&] { return values_of("state") == std::set<std::string>{"up"}; }));
     up_since = values_of("state_since");
   }
 
+  void watch_sites() {
+    while (monitors.size() < sites)
+      watch_one_more();
+    const boost::json::array ids(monitors.begin(), monitors.end());
+    const auto page = cluster.client(0).post(
+        "/api/status-pages",
+        object{{"name", "Acme"}, {"slug", "acme"}, {"monitor_ids", ids}, {"is_public", true}});
+    BOOST_REQUIRE_MESSAGE(page.status == 201, page.body);
+    await_all_up();
+  }
+
+  /// A node without a monitor looks up no name, and so cannot miss its resolver. Ids are random,
+  /// and so is whether its shards have any.
+  void give_the_victim_a_monitor() {
+    const auto is_victims = [&](const auto& one) { return of_latest(one, "node") == "node-c"; };
+    while (std::ranges::none_of(monitors, is_victims)) {
+      BOOST_REQUIRE(monitors.size() + sites <= sites_max);
+      for (size_t i = 0; i < sites; ++i)
+        watch_one_more();
+      await_all_up();
+    }
+  }
+
   /// Of all monitors.
   [[nodiscard]] std::set<std::string> values_of(const char* member) {
     std::set<std::string> all;
-    const auto shown = cluster.client(0).get("/api/monitors?limit=100").json();
-    for (const auto& one : shown.at("monitors").as_array())
-      all.emplace(one.at(member).as_string());
+    for (const auto* offset : {"0", "100"}) {
+      const auto shown =
+          cluster.client(0).get(std::string("/api/monitors?limit=100&offset=") + offset).json();
+      for (const auto& one : shown.at("monitors").as_array())
+        all.emplace(one.at(member).as_string());
+    }
     return all;
   }
   [[nodiscard]] std::string health() { return cluster.client(0).get("/api/cluster/health").body; }
   [[nodiscard]] bool is_healthy() {
     return health().find(R"("is_healthy":true)") != std::string::npos;
   }
-  [[nodiscard]] std::string latest_result(const std::string& monitor) {
+  [[nodiscard]] std::string of_latest(const std::string& monitor, const char* member) {
     const auto shown = cluster.client(0)
                            .get("/api/monitors/" + monitor + "/heartbeats?limit=1&include=no_data")
                            .json();
     const auto& beats = shown.at("heartbeats").as_array();
-    return beats.empty() ? "" : std::string(beats[0].at("state").as_string());
+    return beats.empty() ? "" : std::string(beats[0].at(member).as_string());
   }
   [[nodiscard]] bool are_all(const std::string& result) {
     return std::ranges::all_of(monitors,
-                               [&](const auto& one) { return latest_result(one) == result; });
+                               [&](const auto& one) { return of_latest(one, "state") == result; });
   }
 
   /// Nobody was told anything: no state has changed since the monitors were up, there is no
@@ -190,8 +212,10 @@ BOOST_AUTO_TEST_CASE(a_node_that_cannot_see_takes_no_site_down) {
   all.cluster.add();
   all.cluster.add();
   all.cluster.await_whole();
-  BOOST_REQUIRE(eventually(
-      120s, [&] { return all.is_healthy() && all.cluster.member(victim).at("shards") != 0; }));
+  BOOST_REQUIRE(eventually(120s, [&] {
+    return all.is_healthy() && all.cluster.member(victim).at("shards").to_number<int>() >= 8;
+  }));
+  all.give_the_victim_a_monitor();
 
   all.network.silence_resolver(victim);
   all.expect_others_to_take_over("its resolver is dead", "node-c cannot look up names");
