@@ -3,10 +3,10 @@ add_subdirectory(v1)
 statushive_library(
   proto/vocabulary
   HEADERS
-    enum_names.hpp error.hpp event_position.hpp figures.hpp histogram.hpp ids.hpp network.hpp open_files.hpp overloaded.hpp random.hpp result.hpp
+    enum_names.hpp error.hpp event_position.hpp figures.hpp histogram.hpp ids.hpp manual_page.hpp network.hpp open_files.hpp overloaded.hpp random.hpp result.hpp
     text.hpp time.hpp worker.hpp
   SOURCES
-    error.cpp event_position.cpp figures.cpp histogram.cpp ids.cpp network.cpp open_files.cpp random.cpp text.cpp time.cpp url.cpp worker.cpp
+    error.cpp event_position.cpp figures.cpp histogram.cpp ids.cpp manual_page.cpp network.cpp open_files.cpp random.cpp text.cpp time.cpp url.cpp worker.cpp
   APART url.cpp
   PRIVATE Boost::url PkgConfig::libidn2)
 if(STATUSHIVE_TEST_CLOCK)
@@ -29,7 +29,7 @@ statushive_library(
     notifications/alert.hpp notifications/channel.hpp notifications/notification.hpp notifications/notification_command.hpp notifications/notification_rule.hpp
     account.hpp api_key.hpp automatic_incident.hpp cluster_command.hpp command.hpp event.hpp heartbeat.hpp
     incident.hpp incident_severity.hpp incident_template.hpp member.hpp monitor.hpp node_config.hpp owned_resource.hpp owned_specs.hpp plan.hpp
-    settings.hpp shard.hpp status_page.hpp transition.hpp user.hpp
+    provider_options.hpp settings.hpp shard.hpp status_page.hpp transition.hpp user.hpp
   SOURCES
     checks/accepted_statuses.cpp checks/check_details.cpp checks/check_types.cpp checks/push.cpp checks/reasons.cpp
     notifications/alert.cpp notifications/channel.cpp notifications/notification.cpp notifications/notification_command.cpp notifications/notification_rule.cpp

@@ -1,3 +1,3 @@
-foreach(folder http json documents public handlers dashboard metrics daemon)
+foreach(folder http https json documents public handlers dashboard metrics daemon)
   add_subdirectory(${folder})
 endforeach()

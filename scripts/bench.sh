@@ -20,7 +20,7 @@ echo "== one_node_bench"
 build/release/bin/one_node_bench "$@"
 echo "== notification_bench"
 node tests/bench/notification_bench.mjs
-for name in dashboard_bench engine_bench fleet_bench; do
+for name in dashboard_bench https_bench engine_bench fleet_bench; do
   echo "== $name"
   tests/integration/npm/run.sh build/npm build/release/$name ../../bench/$name.mjs
 done

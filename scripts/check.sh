@@ -17,7 +17,7 @@ tests_of() {
     storage/heartbeat*|storage/upkeep*) echo unit/storage/heartbeat ;;
     storage/backup*|storage/doctor*) echo unit/storage/backup ;;
     storage/*) echo unit/storage/database ;;
-    cluster/ctl*) echo unit/cluster/ctl ;;
+    cluster/ctl*|cluster/fetch*) echo unit/cluster/ctl ;;
     cluster/consensus*) echo unit/cluster/consensus ;;
     cluster/control*|cluster/restore*) echo unit/cluster/control ;;
     cluster/link*|cluster/exchange*) echo unit/cluster/link ;;
@@ -55,6 +55,8 @@ while read -r path; do
       tests+=("$folder/$(basename "$path" _test.cpp)")
       targets+=("${folder}_test")
       [ "$folder" = sim ] || targets+=(statushived statushivectl) ;;
+    rest/https*) tests+=("integration/edge/(acme|https)"); targets+=(statushived statushivectl) ;;
+    actors/gateway/provider*) tests+=(integration/accounts/provider); targets+=(statushived) ;;
     rest/dashboard*) tests+=("integration/dashboard/(pure|types|screens-en)"); targets+=(statushived) ;;
     tests/integration*|tests/sim*|tests/bench*) ;;
     *)

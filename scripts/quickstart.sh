@@ -92,16 +92,13 @@ address=$(sed -nE 's/^statushived ready http=([^ ]+) .*/\1/p' "$ready")
 
 echo
 echo "StatusHive runs on http://$address ($([ $is_new = yes ] && echo new || echo existing) data in $data_dir)"
-login="statushivectl login --email ${STATUSHIVE_ADMIN_EMAIL:-admin@localhost}"
 if [ -r "$data_dir/admin-password" ]; then
-  login+=" < $data_dir/admin-password"
-else
-  login+="   # with the password that STATUSHIVE_ADMIN_PASSWORD gave at the first start"
+  echo "The administrator is ${STATUSHIVE_ADMIN_EMAIL:-admin@localhost}, with the password in $data_dir/admin-password"
 fi
 cat <<TEXT
 Open it in a browser; after the first start, by the link above. Or, in another terminal:
   export PATH=$here/build/release/bin:\$PATH STATUSHIVE_SERVER=http://$address
-  $login
+  STATUSHIVE_DATA_DIR=$data_dir statushivectl login --local
   statushivectl monitor create Shop https://example.com/
   statushivectl monitor list
   curl -H "Authorization: Bearer \$(statushivectl token)" http://$address/api/monitors

@@ -25,6 +25,7 @@
 #include "actors/gateway/fleet/control_vantage_gateway.hpp"
 #include "actors/gateway/notifications/completions.hpp"
 #include "actors/gateway/notifications/control_notification_gateway.hpp"
+#include "actors/gateway/provider/control_provider_gateway.hpp"
 #include "cluster/exchange/questions.hpp"
 #include "cluster/reading/history_messages.hpp"
 #include "storage/heartbeat/heartbeat_database.hpp"
@@ -71,8 +72,9 @@ class gateways::state {
                     from.time),
         served_reads_("served reads", {.queued_max = queued_peer_reads_max}, from.time),
         backup_thread_("backups", {.queued_max = queued_backups_max}, from.time),
-        services_{from.control, from.key,    from.time,    from.random,    proposer_, passwords_,
-                  long_reads_,  peer_reads_, is_stopping_, &from.notifier, &hooks_},
+        services_{from.control, from.key,       from.time,   from.random,
+                  proposer_,    passwords_,     long_reads_, peer_reads_,
+                  is_stopping_, &from.notifier, &hooks_,     from.local_token},
         monitors(services_, from.readers),
         history(services_, from.readers),
         incidents(services_),
@@ -97,6 +99,8 @@ class gateways::state {
         sweeper(services_, from.self),
         peers_(from.peers) {
     if (peers_ != nullptr) serve_reads(from.heartbeats.history());
+    if (!from.provider.issuer.empty())
+      provider.emplace(services_, from.provider, sessions, from.self);
   }
 
   /// Nobody gets in any more; then the threads end, and last the proposer, which they still use.
@@ -107,6 +111,7 @@ class gateways::state {
       peers_->serve(cluster::question::standings, nullptr);
     }
     vantage.stop();
+    if (provider) provider->stop();
     passwords_.stop();
     long_reads_.stop();
     peer_reads_.stop();
@@ -148,6 +153,8 @@ class gateways::state {
     const auto served = served_reads_.counters();
     out.add("statushive_served_reads_total", "Reads of heartbeats for other nodes.", served.done);
     add_queue(out, "served_reads", served, queued_peer_reads_max);
+    if (provider)
+      add_queue(out, "provider", provider->queue(), control_provider_gateway::queued_max);
     add_queue(out, "late_requests", cluster.late_requests(),
               control_cluster_gateway::late_requests_max);
   }
@@ -204,6 +211,7 @@ class gateways::state {
   control_vantage_gateway vantage;
   control_push_gateway pushes;
   account_sweeper sweeper;
+  std::optional<control_provider_gateway> provider;
 
  private:
   questions* peers_;
@@ -285,6 +293,10 @@ fleet_gateway& gateways::fleet() {
 
 push_gateway& gateways::pushes() {
   return state_->pushes;
+}
+
+provider_gateway* gateways::provider() {
+  return state_->provider ? &*state_->provider : nullptr;
 }
 
 vantage_gateway& gateways::vantage() {

@@ -21,6 +21,7 @@
 #include "actors/gateway/notification_gateway.hpp"
 #include "actors/gateway/owned_gateway.hpp"
 #include "actors/gateway/pages/pages_in_use.hpp"
+#include "actors/gateway/provider_gateway.hpp"
 #include "actors/gateway/public_page_gateway.hpp"
 #include "actors/gateway/push_gateway.hpp"
 #include "actors/gateway/session_gateway.hpp"
@@ -30,6 +31,7 @@
 #include "actors/gateway/user_gateway.hpp"
 #include "cluster/control/node_trouble.hpp"
 #include "cluster/link/link.hpp"
+#include "proto/model/provider_options.hpp"
 #include "proto/vocabulary/figures.hpp"
 #include "proto/vocabulary/random.hpp"
 #include "proto/vocabulary/time.hpp"
@@ -90,6 +92,8 @@ class gateways {
     event_writer event_text;
     notify::notifier& notifier;
     node_hooks hooks = {};
+    std::string_view local_token = {};
+    provider_options provider = {};
   };
   explicit gateways(const parts& from);
   ~gateways();
@@ -115,6 +119,8 @@ class gateways {
   [[nodiscard]] fleet_gateway& fleet();
   [[nodiscard]] vantage_gateway& vantage();
   [[nodiscard]] push_gateway& pushes();
+  /// Null without an identity provider.
+  [[nodiscard]] provider_gateway* provider();
   /// Why the latest backup of this node failed; empty if it did not.
   [[nodiscard]] std::string backup_failure() const;
 

@@ -47,6 +47,7 @@ struct caller {
   std::string source_address;
   request_terms terms;
   std::string server_address = {};  ///< Of a change: where the caller reached the server.
+  bool is_local = false;            ///< By the token in the node's data directory.
 };
 
 }  // namespace statushive

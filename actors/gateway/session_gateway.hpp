@@ -20,6 +20,25 @@ struct token_grant {
   profile owner;
 };
 
+/// What somebody logs in with.
+struct password_credentials {
+  std::string email;
+  std::string password;
+  std::string otp = {};  ///< Of their second factor.
+};
+
+/// A secret for an app that makes codes.
+struct factor_offer {
+  std::string secret;
+  std::string url;
+};
+
+struct factor_change {
+  std::string current_password;
+  std::string secret;  ///< Empty: no second factor from now on.
+  std::string otp;     ///< Proves that the app has the secret.
+};
+
 /// Logins and tokens, for the edge. Thread-safe.
 class session_gateway {
  public:
@@ -32,9 +51,12 @@ class session_gateway {
   /// time and read `Invalid login credentials`, as clients expect; resource_exhausted
   /// `too_many_attempts` with the time to wait after about ten failed ones for one e-mail address
   /// in 15 minutes, on this node; unavailable `queue_full` when too many passwords wait to be
-  /// checked.
-  virtual void log_in(const std::string& email, const std::string& password,
-                      const std::string& source_address, reply<token_grant> answer) = 0;
+  /// checked; invalid_argument `otp_required`, and `invalid_grant` for a wrong one, which counts as
+  /// a wrong password.
+  virtual void log_in(const password_credentials& given, const std::string& source_address,
+                      reply<token_grant> answer) = 0;
+  /// Errors: permission_denied `scope_missing` unless the caller is_local.
+  virtual void log_in_locally(const caller& who, reply<token_grant> answer) = 0;
   /// Errors: invalid_argument `invalid_grant` for a token that is unknown, used or expired.
   virtual void refresh(const std::string& refresh_token, const std::string& source_address,
                        reply<token_grant> answer) = 0;
@@ -60,6 +82,12 @@ class session_gateway {
   /// resource_exhausted `too_many_attempts`; unavailable `queue_full`.
   virtual void change_password(const caller& who, const std::string& current_password,
                                const std::string& new_password, reply<void> answer) = 0;
+  /// Another one each time; nothing is stored.
+  [[nodiscard]] virtual result<factor_offer> offer_factor(const caller& who) const = 0;
+  /// Answers the recovery codes. Ends the user's other sessions. Errors: as change_password, and
+  /// invalid_argument at `otp`.
+  virtual void set_factor(const caller& who, const factor_change& wanted,
+                          reply<std::vector<std::string>> answer) = 0;
   virtual void show_self(const caller& who, reply<profile> answer) = 0;
 };
 

@@ -141,6 +141,11 @@ class monitoring::implementation {
   result<public_page> view_draft(const status_page& draft) const {
     return builder_->view_draft(draft);
   }
+  bool has_turned() {
+    if (!has_turned_.exchange(false)) return false;
+    system_.spawn([this](caf::event_based_actor*) { has_turned_ = true; });
+    return true;
+  }
   const node_counters& counters() const { return counters_; }
   const options& bounds() const { return settings_; }
 
@@ -194,6 +199,7 @@ class monitoring::implementation {
   std::optional<page_builder> builder_;
   std::optional<peer_witnesses> witnesses_;
   cluster::questions* peers_ = nullptr;
+  std::atomic<bool> has_turned_{true};
   system_config config_;
   caf::actor_system system_;
   // Handles go before the system.
@@ -229,6 +235,10 @@ void monitoring::check_now(const monitor& subject, reply<heartbeat> answer) {
 
 result<public_page> monitoring::view_draft(const status_page& draft) const {
   return implementation_->view_draft(draft);
+}
+
+bool monitoring::has_turned() {
+  return implementation_->has_turned();
 }
 
 void monitoring::show(figure_list& out) const {

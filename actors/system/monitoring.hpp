@@ -118,6 +118,8 @@ class monitoring {
   [[nodiscard]] result<public_page> view_draft(const status_page& draft) const;
   void check_now(const monitor& subject, reply<heartbeat> answer);
 
+  /// Whether the scheduler has run an actor since the call before. Between run() and stop().
+  [[nodiscard]] bool has_turned();
   /// Adds all figures of the actors. Any thread.
   void show(figure_list& out) const;
   /// For who links the roles. Any thread.

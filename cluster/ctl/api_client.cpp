@@ -56,16 +56,17 @@ errc code_of(int status, std::string_view reason) {
 /// anon key is a missing identity; to the person they are all access denied, and no other login
 /// helps against the last.
 errc code_for_people(errc code, std::string_view reason) {
-  if (reason == "invalid_grant") return errc::unauthenticated;
+  if (reason == "invalid_grant" || reason == "otp_required") return errc::unauthenticated;
   const bool is_denied =
       reason == "wrong_password" || reason == "missing_apikey" || reason == "invalid_apikey";
   return is_denied ? errc::permission_denied : code;
 }
 
-std::string hint_of(const http_answer& answer, std::string_view reason) {
+std::string hint_of(const fetch::http_answer& answer, std::string_view reason) {
   if (reason == "missing_apikey" || reason == "invalid_apikey") {
     return "--anon-key or STATUSHIVE_ANON_KEY; administrators see it in the settings";
   }
+  if (reason == "otp_required") return "--otp CODE, with the app's code or a recovery code";
   if (!answer.retry_after) return {};
   return "try again in " + format_duration(*answer.retry_after);
 }
@@ -87,7 +88,7 @@ result<stored_login> login_of(const std::string& body) {
 
 }  // namespace
 
-error api_error(const http_answer& answer) {
+error api_error(const fetch::http_answer& answer) {
   const auto body = parse_answer(answer.body);
   const auto field = [&](std::string_view name) {
     return body ? text_of(*body, name) : std::string();
@@ -119,7 +120,7 @@ result<std::string> api_client::call(const std::string& method, const std::strin
 }
 
 result<void> api_client::download(const std::string& method, const std::string& path,
-                                  const std::string& body, body_sink sink) {
+                                  const std::string& body, fetch::body_sink sink) {
   const auto answer = call_as_somebody({method, path, body, {}, std::move(sink)});
   if (!answer) return answer.failure();
   return {};
@@ -130,12 +131,25 @@ result<std::string> api_client::create(const std::string& path, const std::strin
   return call_as_somebody({"POST", path, body, format_uuid(make_uuid_v7(time_.now(), random))});
 }
 
-result<std::string> api_client::log_in(const std::string& email, const std::string& password) {
+result<std::string> api_client::log_in(const std::string& email, const std::string& password,
+                                       const std::string& otp) {
   if (!who_.logins) return current_login().failure();
   const auto held = who_.logins->acquire(login_at_);
   if (!held) return held.failure();
-  return take_grant("password",
-                    json::serialize(json::object{{"email", email}, {"password", password}}));
+  json::object given{{"email", email}, {"password", password}};
+  if (!otp.empty()) given["otp"] = otp;
+  return take_grant("password", json::serialize(given));
+}
+
+result<std::string> api_client::log_in_locally() {
+  if (!who_.logins) return no_login_directory();
+  const auto held = who_.logins->acquire(login_at_);
+  if (!held) return held.failure();
+  return keep(call("POST", "/auth/v1/local"));
+}
+
+result<std::string> api_client::look(const std::string& path) {
+  return send({"GET", path, {}, {}}, {});
 }
 
 result<std::string> api_client::access_token() {
@@ -191,8 +205,8 @@ result<std::string> api_client::call_with_login(const call_to& what, stored_logi
 }
 
 result<std::string> api_client::send(const call_to& what, const std::string& token) {
-  const http_request request{what.method,          server_ + what.path, token,    what.body,
-                             what.idempotency_key, who_.anon_key,       what.sink};
+  const fetch::http_request request{what.method,          server_ + what.path, token,    what.body,
+                                    what.idempotency_key, who_.anon_key,       what.sink};
   auto answer = http_.send(request);
   const bool may_repeat = !what.idempotency_key.empty();
   if (may_repeat && !answer && answer.failure().reason() == "broken_connection") {
@@ -205,17 +219,20 @@ result<std::string> api_client::send(const call_to& what, const std::string& tok
 
 /// Asks the token endpoint and keeps what it grants. REQUIRES: the store is locked.
 result<std::string> api_client::take_grant(const std::string& type, const std::string& body) {
-  auto answer = send({"POST", "/auth/v1/token?grant_type=" + type, body, {}}, {});
-  if (!answer) return answer;
-  const auto login = login_of(*answer);
+  return keep(send({"POST", "/auth/v1/token?grant_type=" + type, body, {}}, {}));
+}
+
+result<std::string> api_client::keep(result<std::string> grant) {
+  if (!grant) return grant;
+  const auto login = login_of(*grant);
   if (!login) return login.failure();
   if (auto kept = who_.logins->write(login_at_, *login); !kept) return kept.failure();
-  return answer;
+  return grant;
 }
 
 /// How the access tokens begin that the server takes.
 result<std::vector<std::string>> api_client::token_keys() {
-  const auto body = send({"GET", "/api/token-keys", {}, {}}, {});
+  const auto body = look("/api/token-keys");
   if (!body) {
     // Nodes of before do not say it.
     if (body.failure().code() == errc::not_found) return std::vector<std::string>();

@@ -10,8 +10,10 @@
 #include "cluster/ctl/arguments.hpp"
 #include "cluster/ctl/completion.hpp"
 #include "cluster/ctl/help.hpp"
+#include "cluster/ctl/manual.hpp"
 #include "cluster/ctl/noun.hpp"
 #include "cluster/ctl/nouns/resource_names.hpp"
+#include "cluster/identity/local_access.hpp"
 #include "proto/vocabulary/network.hpp"
 #include "proto/vocabulary/text.hpp"
 
@@ -19,11 +21,11 @@ namespace statushive::ctl {
 namespace {
 
 /// Every noun of the program.
-constexpr std::array nouns = {add_login,       add_logout,       add_token,       add_cluster,
-                              add_member,      add_shard,        add_monitor,     add_incident,
-                              add_owned_nouns, add_notification, add_status_page, add_user,
-                              add_key,         add_settings,     add_event,       add_audit,
-                              add_storage,     add_compact,      add_backup,      add_doctor};
+constexpr std::array nouns = {
+    add_login,   add_logout,   add_token,       add_cluster,      add_member,      add_shard,
+    add_monitor, add_incident, add_owned_nouns, add_notification, add_status_page, add_user,
+    add_key,     add_settings, add_event,       add_audit,        add_storage,     add_compact,
+    add_backup,  add_doctor,   add_node_health};
 
 constexpr const char* footer = R"(A noun's commands: statushivectl NOUN --help
 
@@ -33,6 +35,7 @@ Environment:
   STATUSHIVE_SERVER    for --server
   STATUSHIVE_TOKEN     for --token
   STATUSHIVE_ANON_KEY  for --anon-key
+  STATUSHIVE_DATA_DIR  for --local; default /var/lib/statushive
   NO_COLOR             no colour in messages
 
 Exit codes:
@@ -52,6 +55,7 @@ struct global_options {
   std::string token;
   std::string anon_key;
   std::string output = "table";
+  bool is_local = false;
 };
 
 /// The innermost of program, noun and verb that the arguments name.
@@ -144,6 +148,7 @@ result<credentials> credentials_of(const global_options& given, const console& i
   auto anon_key = header_text(given.anon_key, io, "STATUSHIVE_ANON_KEY", "anon key");
   if (!anon_key) return anon_key.failure();
   who.anon_key = *std::move(anon_key);
+  who.is_local = given.is_local;
   if (!token->empty()) who.token = *std::move(token);
   if (const auto directory = login_directory(io.environment)) who.logins.emplace(*directory);
   return who;
@@ -167,9 +172,16 @@ exit_code print(const console& io, const std::string& what, const std::string& t
   return printed ? exit_code::ok : failed(io, what, printed.failure());
 }
 
-exit_code run_verb(const verb& wanted, const global_options& given, CLI::App& app, console& io,
-                   http_client& http, const clock& time) {
+exit_code run_verb(const verb& wanted, global_options given, CLI::App& app, console& io,
+                   fetch::http_client& http, const clock& time) {
   const auto what = understood(app);
+  if (given.is_local) {
+    const auto own =
+        cluster::local_access::read(chosen({}, io, "STATUSHIVE_DATA_DIR", "/var/lib/statushive"));
+    if (!own) return failed(io, what, own.failure());
+    given.server = own->server;
+    given.token = own->token;
+  }
   const auto server = server_of(given, io);
   if (!server) return failed(io, what, server.failure());
   auto who = credentials_of(given, io);
@@ -191,6 +203,9 @@ void add_global_options(CLI::App& app, global_options& into) {
       ->default_str(default_server);
   app.add_option("--token", into.token, "In place of a login, or STATUSHIVE_TOKEN")
       ->type_name("TOKEN");
+  app.add_flag("--local", into.is_local,
+               "The node on this machine, as its first administrator; reads its data directory")
+      ->excludes("--server", "--token");
   app.add_option("--anon-key", into.anon_key,
                  "Where the cluster requires the header apikey, or STATUSHIVE_ANON_KEY")
       ->type_name("KEY");
@@ -204,7 +219,7 @@ void add_global_options(CLI::App& app, global_options& into) {
 
 }  // namespace
 
-exit_code run(const std::vector<std::string>& arguments, console& io, http_client& http,
+exit_code run(const std::vector<std::string>& arguments, console& io, fetch::http_client& http,
               const clock& time) {
   CLI::App app("Administers a StatusHive cluster through any of its nodes.", "statushivectl");
   global_options given;
@@ -217,6 +232,9 @@ exit_code run(const std::vector<std::string>& arguments, console& io, http_clien
     add(app, [&](verb chosen_verb) { wanted = std::move(chosen_verb); });
   std::string script;
   add_completion(app, script);
+  add_verb(app, "manual", "Print the page for man(1)",
+           examples_text({"statushivectl manual | man -l -"}))
+      ->callback([&] { script = manual_of(app, STATUSHIVE_VERSION); });
   app.footer(footer);
 
   for (const auto& one : arguments) {

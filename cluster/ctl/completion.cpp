@@ -20,20 +20,94 @@ namespace {
 //   valued       those of them that take a value
 //   --role, -o   the values of that option
 //   argument 0   the values of that argument
-constexpr std::string_view head =
-    R"(# Completes statushivectl in bash; made by `statushivectl completion bash`.
-
+constexpr std::string_view table_head = R"(
 _statushivectl_words() {
   case "$1:$2" in
 )";
 
-constexpr std::string_view tail = R"(  esac
+constexpr std::string_view table_tail = R"(  esac
 }
 
 _statushivectl_has() {
   [[ " $(_statushivectl_words "$1" "$2") " == *" $3 "* ]]
 }
+)";
 
+constexpr std::string_view zsh_tail = R"(
+_statushivectl() {
+  local place='' option='' word offered
+  local -i arguments=0
+  for word in "${(@)words[2,CURRENT-1]}"; do
+    if [[ -n $option ]]; then
+      option=''
+    elif [[ $word == -* ]]; then
+      if _statushivectl_has "$place" valued "$word"; then option=$word; fi
+    elif _statushivectl_has "$place" commands "$word"; then
+      place=${place:+$place }$word
+    else
+      arguments+=1
+    fi
+  done
+  if [[ -z $option && $PREFIX == --*=* ]]; then
+    option=${PREFIX%%=*}
+    compset -P 1 '*='
+  fi
+  if [[ -n $option ]]; then
+    offered=$(_statushivectl_words "$place" "$option")
+  elif [[ $PREFIX == -* ]]; then
+    offered=$(_statushivectl_words "$place" options)
+  else
+    offered=$(_statushivectl_words "$place" commands
+              _statushivectl_words "$place" "argument $arguments")
+  fi
+  if [[ -n $offered ]]; then compadd -- ${=offered}; else _files; fi
+}
+
+if [[ $zsh_eval_context[-1] == loadautofunc ]]; then
+  _statushivectl "$@"
+else
+  compdef _statushivectl statushivectl
+fi
+)";
+
+constexpr std::string_view fish_head = R"(
+function __statushivectl_words
+  switch "$argv[1]:$argv[2]"
+)";
+
+constexpr std::string_view fish_tail = R"(  end
+end
+
+function __statushivectl_offer
+  set -l place ''
+  set -l option ''
+  set -l arguments 0
+  for word in (commandline -opc)[2..]
+    if test -n "$option"
+      set option ''
+    else if string match -q -- '-*' $word
+      contains -- $word (__statushivectl_words $place valued); and set option $word
+    else if contains -- $word (__statushivectl_words $place commands)
+      set place (string trim -- "$place $word")
+    else
+      set arguments (math $arguments + 1)
+    end
+  end
+  set -l offered
+  if test -n "$option"
+    set offered (__statushivectl_words $place $option)
+  else if string match -q -- '-*' (commandline -ct)
+    set offered (__statushivectl_words $place options)
+  else
+    set offered (__statushivectl_words $place commands; __statushivectl_words $place "argument $arguments")
+  end
+  set -q offered[1]; and printf '%s\n' $offered; or __fish_complete_path (commandline -ct)
+end
+
+complete -c statushivectl -f -a '(__statushivectl_offer)'
+)";
+
+constexpr std::string_view bash_tail = R"(
 _statushivectl() {
   local IFS=$' \t\n'
   local current=${COMP_WORDS[COMP_CWORD]} place='' option='' before='' words='' word='' i
@@ -86,19 +160,28 @@ words names_of(const CLI::Option& option) {
   return names;
 }
 
-/// A line of the table; `patterns` are quoted. Names and values are words of letters, digits and
-/// `-_`, which need no quotes of their own.
-std::string line(const std::string& patterns, const words& shown) {
+/// Names and values are words of letters, digits and `-_`, which need no quotes of their own.
+using line_writer = std::string (*)(const std::string& place, const std::string& key, const words&);
+
+/// The place `*` is any.
+std::string case_line(const std::string& place, const std::string& key, const words& shown) {
   if (shown.empty()) return {};
-  return "    " + patterns + ") echo '" + joined(shown, " ") + "' ;;\n";
+  return "    " + (place == "*" ? "*'" : "'" + place) + ':' + key + "') echo '" +
+         joined(shown, " ") + "' ;;\n";
+}
+
+std::string fish_line(const std::string& place, const std::string& key, const words& shown) {
+  if (shown.empty()) return {};
+  return "    case '" + place + ':' + key + "'; printf '%s\\n' " + joined(shown, " ") + '\n';
 }
 
 /// The lines for a command without those below it.
-std::string lines_of(const CLI::App& app, const std::string& place, const CLI::App& program) {
+std::string lines_of(const CLI::App& app, const std::string& place, const CLI::App& program,
+                     line_writer line) {
   words commands;
   for (const auto* command : app.get_subcommands([](const CLI::App*) { return true; }))
     commands.push_back(command->get_name());
-  auto text = line("'" + place + ":commands'", commands);
+  auto text = line(place, "commands", commands);
 
   words options;
   words valued;
@@ -113,55 +196,71 @@ std::string lines_of(const CLI::App& app, const std::string& place, const CLI::A
   for (const auto* option : app.get_options()) {
     if (option->get_positional()) {
       const auto number = std::to_string(arguments++);
-      text += line("'" + place + ":argument " + number + "'", values_of(*option));
+      text += line(place, "argument " + number, values_of(*option));
       continue;
     }
     add_option(*option);
     if (&app == &program) continue;
     for (const auto& name : names_of(*option))
-      text += line("'" + place + ':' + name + "'", values_of(*option));
+      text += line(place, name, values_of(*option));
   }
   for (const auto* option : program.get_options())
     add_option(*option);
-  return text + line("'" + place + ":options'", options) + line("'" + place + ":valued'", valued);
+  return text + line(place, "options", options) + line(place, "valued", valued);
 }
 
-std::string all_lines(const CLI::App& app, const std::string& place, const CLI::App& program) {
-  auto text = lines_of(app, place, program);
+std::string all_lines(const CLI::App& app, const std::string& place, const CLI::App& program,
+                      line_writer line) {
+  auto text = lines_of(app, place, program, line);
   for (const auto* command : app.get_subcommands([](const CLI::App*) { return true; })) {
     const auto& name = command->get_name();
-    text += all_lines(*command, place.empty() ? name : place + ' ' + name, program);
+    text += all_lines(*command, place.empty() ? name : place + ' ' + name, program, line);
   }
   return text;
 }
 
 /// The program's own options have their values wherever they stand.
-std::string global_values(const CLI::App& program) {
+std::string global_values(const CLI::App& program, line_writer line) {
   std::string text;
   for (const auto* option : program.get_options()) {
     for (const auto& name : names_of(*option))
-      text += line("*':" + name + "'", values_of(*option));
+      text += line("*", name, values_of(*option));
   }
   return text;
 }
 
-}  // namespace
-
-std::string bash_completion(const CLI::App& program) {
-  return std::string(head) + all_lines(program, {}, program) + global_values(program) +
-         std::string(tail);
+std::string script_for(const std::string& shell, const CLI::App& program) {
+  const auto table = [&](line_writer line) {
+    return all_lines(program, {}, program, line) + global_values(program, line);
+  };
+  auto script = "# Completes statushivectl in " + shell + "; made by `statushivectl completion " +
+                shell + "`.\n";
+  if (shell == "fish") return script.append(fish_head).append(table(fish_line)).append(fish_tail);
+  script.append(table_head).append(table(case_line)).append(table_tail);
+  return shell == "zsh" ? "#compdef statushivectl\n" + script.append(zsh_tail)
+                        : script.append(bash_tail);
 }
+
+}  // namespace
 
 void add_completion(CLI::App& program, std::string& script) {
   auto* completion = add_noun(program, "completion", "Completion for shells",
                               {"source <(statushivectl completion bash)"});
-  auto* bash = add_verb(
-      *completion, "bash", "Print a script that makes bash complete commands, options and values",
-      "For this shell, or in ~/.bashrc for all to come:\n"
-      "  source <(statushivectl completion bash)\n\n"
-      "For all users of the machine, where bash-completion is installed:\n"
-      "  statushivectl completion bash > /usr/share/bash-completion/completions/statushivectl");
-  bash->callback([&program, &script] { script = bash_completion(program); });
+  const auto add = [&](const std::string& shell, const std::string& start,
+                       const std::string& file) {
+    add_verb(*completion, shell,
+             "Print a script that makes " + shell + " complete commands, options and values",
+             "For this shell, or in its start file for all to come:\n  " + start +
+                 "\n\nFor all users of the machine, as the package does it:\n  statushivectl "
+                 "completion " +
+                 shell + " > /usr/share/" + file)
+        ->callback([&program, &script, shell] { script = script_for(shell, program); });
+  };
+  add("bash", "source <(statushivectl completion bash)",
+      "bash-completion/completions/statushivectl");
+  add("zsh", "source <(statushivectl completion zsh)", "zsh/vendor-completions/_statushivectl");
+  add("fish", "statushivectl completion fish | source",
+      "fish/vendor_completions.d/statushivectl.fish");
 }
 
 }  // namespace statushive::ctl

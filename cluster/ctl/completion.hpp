@@ -8,12 +8,10 @@ class App;
 
 namespace statushive::ctl {
 
-/// A script for bash (3.2 or later, without bash-completion) that completes nouns, verbs, options,
-/// and values where they are a fixed set. Made from the declarations that the parser works with.
-[[nodiscard]] std::string bash_completion(const CLI::App& program);
-
-/// Declares `completion bash`, which leaves the script in `script`. Both must live as long as the
-/// parser runs.
+/// Declares `completion bash`, `zsh` and `fish`, which leave in `script` what completes nouns,
+/// verbs, options, and values where they are a fixed set. It is made from the declarations that the
+/// parser works with; bash needs 3.2, and no bash-completion. Both must live as long as the parser
+/// runs.
 void add_completion(CLI::App& program, std::string& script);
 
 }  // namespace statushive::ctl

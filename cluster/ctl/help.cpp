@@ -10,8 +10,6 @@
 namespace statushive::ctl {
 namespace {
 
-using entry = std::pair<std::string, std::string>;
-
 constexpr size_t line_characters_max = 100;
 constexpr size_t name_characters_max = 34;
 constexpr std::string_view margin = "  ";
@@ -44,7 +42,7 @@ std::string wrapped(const std::string& text, size_t indent) {
   return lines;
 }
 
-std::string section(const std::string& title, const std::vector<entry>& entries) {
+std::string section(const std::string& title, const help_entries& entries) {
   if (entries.empty()) return {};
   size_t width = 0;
   for (const auto& [name, meaning] : entries) {
@@ -117,22 +115,30 @@ std::string usage(const CLI::App& app, const std::string& name) {
 
 }  // namespace
 
+help_entries argument_entries(const CLI::App& app) {
+  help_entries all;
+  for (const auto* one : arguments_of(app))
+    all.emplace_back(argument_text(*one), option_meaning(*one));
+  return all;
+}
+
+help_entries option_entries(const CLI::App& app) {
+  help_entries all;
+  for (const auto* one : options_of(app))
+    all.emplace_back(option_text(*one), option_meaning(*one));
+  return all;
+}
+
 std::string help_formatter::make_help(const CLI::App* app, std::string name,
                                       CLI::AppFormatMode /*mode*/) const {
-  std::vector<entry> arguments;
-  for (const auto* one : arguments_of(*app))
-    arguments.emplace_back(argument_text(*one), option_meaning(*one));
-  std::vector<entry> options;
-  for (const auto* one : options_of(*app))
-    options.emplace_back(option_text(*one), option_meaning(*one));
-  std::vector<entry> commands;
+  help_entries commands;
   for (const auto* one : commands_of(*app))
     commands.emplace_back(one->get_name(), one->get_description());
 
   auto text = app->get_description() + "\n\n" + usage(*app, name);
-  text += section("Arguments", arguments);
+  text += section("Arguments", argument_entries(*app));
   text += section("Commands", commands);
-  text += section("Options", options);
+  text += section("Options", option_entries(*app));
   if (app->get_parent() != nullptr) {
     text += "\nOptions of all commands, such as --server and -o: statushivectl --help\n";
   }

@@ -40,6 +40,7 @@ void add_login(CLI::App& to, const choose_verb& choose);
 void add_logout(CLI::App& to, const choose_verb& choose);
 void add_token(CLI::App& to, const choose_verb& choose);
 void add_cluster(CLI::App& to, const choose_verb& choose);
+void add_node_health(CLI::App& to, const choose_verb& choose);
 void add_member(CLI::App& to, const choose_verb& choose);
 void add_shard(CLI::App& to, const choose_verb& choose);
 void add_monitor(CLI::App& to, const choose_verb& choose);

@@ -130,7 +130,11 @@ result<restored_node> restore(const restore_options& options, const storage::env
 
   const auto directory = data_directory::begin_restore(options.data_dir, now, random);
   if (!directory) return directory.failure();
-  auto kept = (*directory)->write_secret_file(data_directory::cluster_key_file, *key);
+  const auto old_key = cluster_key::from_bytes(*key);
+  const auto new_key =
+      cluster_key::from_bytes(options.wants_new_key ? random_bytes(key->size(), random) : *key);
+  const resealing keys{*old_key, *new_key, random};
+  auto kept = (*directory)->write_secret_file(data_directory::cluster_key_file, new_key->bytes());
   if (!kept) return kept.failure();
   restored_node made;
   made.identity = (*directory)->identity();
@@ -141,6 +145,7 @@ result<restored_node> restore(const restore_options& options, const storage::env
     if (!heartbeats) return heartbeats.failure();
     const auto state = state_restorer::open(**directory, env);
     if (!state) return state.failure();
+    if (options.wants_new_key) (*state)->reseal_by(keys);
     for (const auto& link : *chain) {
       // Which the newest archive alone has: the ones before may be of long ago.
       const bool is_newest = &link == &chain->front();

@@ -15,6 +15,7 @@ struct restore_options {
   std::vector<std::string> bases;  ///< Of an incremental archive, in any order.
   std::string data_dir;            ///< Missing or empty.
   std::string key_file;            ///< The cluster.key of the cluster that was backed up.
+  bool wants_new_key = false;      ///< For the new cluster, in place of that one.
 };
 
 /// What is in the new directory.

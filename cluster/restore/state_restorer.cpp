@@ -57,7 +57,8 @@ result<std::string> state_restorer::adopted(std::string_view key, std::string_vi
   if (key == row_key(table::meta, storage::meta_key(storage::meta_row::cluster_id))) {
     return std::string(self_.cluster.raw());
   }
-  if (static_cast<table>(key.front()) != table::shards) return std::string(value);
+  if (const auto rows = static_cast<table>(key.front()); rows != table::shards)
+    return resealing_ != nullptr ? resealing_->of(rows, key.substr(1), value) : std::string(value);
   auto shard = decode<statushive::shard>(value);
   if (!shard) return shard.failure();
   shard->owner = self_.node;

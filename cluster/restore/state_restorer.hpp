@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "cluster/identity/data_directory.hpp"
+#include "cluster/restore/resealing.hpp"
 #include "storage/backup/archive_records.hpp"
 #include "storage/database/environment.hpp"
 #include "storage/log/consensus_log.hpp"
@@ -21,6 +22,8 @@ class state_restorer {
   [[nodiscard]] static result<std::unique_ptr<state_restorer>> open(
       const data_directory& directory, const storage::environment& env);
 
+  /// For the rows that follow. It outlives the object.
+  void reseal_by(const resealing& keys) { resealing_ = &keys; }
   /// A row without its generation. Errors: corruption for one that no node could work with,
   /// unavailable `storage_failed`.
   [[nodiscard]] result<void> put(std::string_view key, std::string_view value);
@@ -39,6 +42,7 @@ class state_restorer {
 
   const node_identity self_;
   std::unique_ptr<storage::consensus_log> log_;
+  const resealing* resealing_ = nullptr;
   storage::write_batch batch_;
   size_t batch_bytes_ = 0;
   monitor_number next_number_{0};  ///< Of the archive's state.

@@ -1,5 +1,6 @@
 #include "proto/fields/json_value.hpp"
 
+#include <algorithm>
 #include <cmath>
 
 #include "proto/fields/json_writer.hpp"
@@ -50,6 +51,17 @@ std::optional<int64_t> json_value::integer() const {
     return {};
   }
   return static_cast<int64_t>(*value);
+}
+
+const json_value& json_value::operator[](std::string_view name) const {
+  static const json_value none;
+  if (members() == nullptr) return none;
+  const auto found = std::ranges::find(*members(), name, &member::first);
+  return found == members()->end() ? none : found->second;
+}
+
+std::string json_value::text_or_empty() const {
+  return text() != nullptr ? *text() : std::string();
 }
 
 std::string json_value::str() const {

@@ -33,6 +33,10 @@ class json_value {
   [[nodiscard]] const std::string* text() const { return std::get_if<std::string>(&content_); }
   [[nodiscard]] const array* elements() const { return std::get_if<array>(&content_); }
   [[nodiscard]] const object* members() const { return std::get_if<object>(&content_); }
+  /// The member of that name; null where there is none.
+  [[nodiscard]] const json_value& operator[](std::string_view name) const;
+  /// Empty when the value has another type.
+  [[nodiscard]] std::string text_or_empty() const;
 
   /// As JSON in at most `bytes_max` bytes for an error message: long text is cut, arrays and
   /// objects are only named.

@@ -24,6 +24,7 @@ constexpr row record_transition_rows[] = {
 constexpr uint32_t several_nodes = 2;
 constexpr uint32_t notifications = 5;
 constexpr uint32_t merging = 6;
+constexpr uint32_t second_factors = 8;
 
 size_t monitors_of_incident(const command_body& body) {
   if (const auto* made = std::get_if<create_incident>(&body)) return made->spec.monitors.size();
@@ -88,6 +89,7 @@ constexpr auto bodies = in_order({
     alternative_of<command_body, change_subscription>(65, "change_subscription", notifications),
     alternative_of<command_body, merge_incidents>(66, "merge_incidents", merging),
     alternative_of<command_body, record_push>(67, "record_push", all_checks_level),
+    alternative_of<command_body, set_second_factor>(68, "set_second_factor", second_factors),
 });
 
 /// A value that is younger than its row.
@@ -106,7 +108,7 @@ const record& principal::rows() {
                           &principal::key>();
 }
 const record& open_session::rows() {
-  return record::numbered<"open session", &open_session::session>();
+  return record::numbered<"open session", &open_session::session, &open_session::proof>();
 }
 const record& refresh_session::rows() {
   return record::numbered<"refresh session", &refresh_session::session,
@@ -128,6 +130,10 @@ const record& delete_user::rows() {
 const record& change_password::rows() {
   return record::numbered<"change password", &change_password::user,
                           &change_password::password_hash, &change_password::kept_session>();
+}
+const record& set_second_factor::rows() {
+  return record::numbered<"set second factor", &set_second_factor::user, &set_second_factor::factor,
+                          &set_second_factor::kept_session>();
 }
 const record& create_api_key::rows() {
   return record::numbered<"create api key", &create_api_key::key>();

@@ -29,8 +29,8 @@ inline constexpr size_t command_bytes_max = 256 * 1024;
 /// before the cluster has reached it, which it does when all members support it. 2: clusters of
 /// several nodes. 3: tags of monitors. 4: tcp monitors, accepted statuses, status pages in frames,
 /// day roll-ups with times. 5: notifications, `recover_after`. 6: merged incidents. 7:
-/// all_checks_level.
-inline constexpr uint32_t feature_level = 7;
+/// all_checks_level. 8: second factors.
+inline constexpr uint32_t feature_level = 8;
 
 /// Who asks for a change: either a user, perhaps through one of their API keys, or a node.
 struct principal {
@@ -44,6 +44,7 @@ struct principal {
 
 struct open_session {
   statushive::session session;
+  std::optional<factor_proof> proof = {};
   static const record& rows();
   friend bool operator==(const open_session&, const open_session&) = default;
 };
@@ -75,8 +76,8 @@ struct create_user {
   friend bool operator==(const create_user&, const create_user&) = default;
 };
 
-/// A new password ends the user's sessions. A new plan is the account's, whose monitors are brought
-/// in line with it: see sweep_account.
+/// A new password ends the user's sessions and second factor. A new plan is the account's, whose
+/// monitors are brought in line with it: see sweep_account.
 struct update_user {
   user_id id;
   user_patch patch;
@@ -98,6 +99,15 @@ struct change_password {
   session_id kept_session;
   static const record& rows();
   friend bool operator==(const change_password&, const change_password&) = default;
+};
+
+/// Without one, the user has none from now on. Ends their other sessions.
+struct set_second_factor {
+  user_id user;
+  std::optional<second_factor> factor;
+  session_id kept_session;
+  static const record& rows();
+  friend bool operator==(const set_second_factor&, const set_second_factor&) = default;
 };
 
 struct create_api_key {
@@ -226,7 +236,7 @@ using command_variant = std::variant<
     raise_feature_level, create_channel, update_channel, delete_channel, create_notification_rule,
     update_notification_rule, delete_notification_rule, test_channel, retry_notification,
     claim_notifications, record_deliveries, review_alerts, acknowledge_alert, report_trouble,
-    change_subscription, merge_incidents, record_push>;
+    change_subscription, merge_incidents, record_push, set_second_factor>;
 struct command_body : command_variant {
   using command_variant::variant;
   // Made once, in the source: there are many alternatives, and whoever copies a command would make

@@ -113,6 +113,14 @@ struct monitor_spec {
   friend bool operator==(const monitor_spec&, const monitor_spec&) = default;
 };
 
+/// The members that are stored sealed, in base64url, and their names.
+inline constexpr std::pair<std::string monitor_spec::*, const char*> monitor_secrets[] = {
+    {&monitor_spec::secret_headers, "secret_headers"},
+    {&monitor_spec::password, "password"},
+    {&monitor_spec::bearer_token, "bearer_token"},
+    {&monitor_spec::client_certificate, "client_certificate"},
+    {&monitor_spec::proxy_login, "proxy_login"}};
+
 /// The default interval under a plan: 60 s, or the plan's shortest if that is longer.
 [[nodiscard]] std::chrono::seconds default_interval_of(plan p);
 

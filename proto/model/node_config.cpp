@@ -41,6 +41,75 @@ shown text_of(const node_config& config) {
   return std::vector{config.*Member};
 }
 
+template <std::vector<std::string> node_config::*Member>
+result<void> assign_list(node_config& config, texts values) {
+  (config.*Member).assign(values.begin(), values.end());
+  return {};
+}
+
+template <std::vector<std::string> node_config::*Member>
+shown list_of(const node_config& config) {
+  return (config.*Member).empty() ? shown() : config.*Member;
+}
+
+template <unsigned node_config::*Member, unsigned Most>
+result<void> assign_number(node_config& config, texts values) {
+  const auto& text = values.back();
+  const auto [end, status] =
+      std::from_chars(text.data(), text.data() + text.size(), config.*Member);
+  if (status == std::errc() && end == text.data() + text.size() && config.*Member <= Most)
+    return {};
+  return not_one_of(text, "0 to " + std::to_string(Most));
+}
+
+template <unsigned node_config::*Member>
+shown number_of(const node_config& config) {
+  return std::vector{std::to_string(config.*Member)};
+}
+
+template <std::string provider_options::*Member>
+result<void> assign_oidc(node_config& config, texts values) {
+  config.oidc.*Member = values.back();
+  return {};
+}
+
+template <std::string provider_options::*Member>
+shown oidc_of(const node_config& config) {
+  return config.oidc.issuer.empty() ? shown() : std::vector{config.oidc.*Member};
+}
+
+result<void> assign_oidc_roles(node_config& config, texts values) {
+  config.oidc.roles.clear();
+  for (const std::string_view one : values) {
+    const auto equals = one.rfind('=');
+    const auto given = enum_named<role>(folded_name(trimmed(one.substr(equals + 1))));
+    if (equals == std::string_view::npos || !given)
+      return not_one_of(one, "VALUE=viewer, VALUE=editor, VALUE=admin");
+    config.oidc.roles.emplace_back(trimmed(one.substr(0, equals)), *given);
+  }
+  return {};
+}
+
+shown oidc_roles_of(const node_config& config) {
+  std::vector<std::string> values;
+  for (const auto& [value, given] : config.oidc.roles)
+    values.push_back(value + '=' + std::string(name_of(given)));
+  return values.empty() ? shown() : values;
+}
+
+result<void> assign_acme_domains(node_config& config, texts values) {
+  config.acme_domain.clear();
+  for (const auto& typed : values) {
+    const auto target = parse_url(browser_url("https://" + typed));
+    if (!target || target->literal || typed.find_first_of(":/*") != std::string::npos) {
+      return error(errc::invalid_argument, "invalid_option",
+                   "'" + typed + "' is no host name without scheme, port or wildcard");
+    }
+    config.acme_domain.push_back(target->host);
+  }
+  return {};
+}
+
 template <std::optional<endpoint> node_config::*Member>
 result<void> assign_endpoint(node_config& config, texts values) {
   auto parsed = endpoint::parse(values.back());
@@ -160,6 +229,32 @@ constexpr std::array options = {
                   "listen address of the API and pages; port 0 takes any free one",
                   "127.0.0.1:8080", false, assign_http,
                   [](const node_config& c) -> shown { return std::vector{c.http.str()}; }},
+    config_option{"tls-cert", "FILE",
+                  "HTTPS on that port, with this chain in PEM; repeatable, for several names",
+                  "/etc/statushive/status.pem", true, assign_list<&node_config::tls_cert>,
+                  list_of<&node_config::tls_cert>},
+    config_option{"tls-key", "FILE", "the key of each --tls-cert, in the same order",
+                  "/etc/statushive/status.key", true, assign_list<&node_config::tls_key>,
+                  list_of<&node_config::tls_key>},
+    config_option{"acme-domain", "NAME",
+                  "HTTPS with a certificate that the node gets itself, by the terms of its "
+                  "authority; repeatable",
+                  "status.example.com", true, assign_acme_domains,
+                  list_of<&node_config::acme_domain>},
+    config_option{"acme-directory", "URL", "that authority; Let's Encrypt when absent",
+                  "https://acme-staging-v02.api.letsencrypt.org/directory", false,
+                  assign_text<&node_config::acme_directory>, text_of<&node_config::acme_directory>},
+    config_option{"redirect-http", "HOST:PORT",
+                  "a second listen address, which leads to HTTPS and answers that authority",
+                  "0.0.0.0:80", false, assign_endpoint<&node_config::redirect_http>,
+                  endpoint_of<&node_config::redirect_http>},
+    config_option{"hsts-days", "DAYS", "for how long browsers are to refuse plain HTTP", "365",
+                  false, assign_number<&node_config::hsts_days, 730>,
+                  number_of<&node_config::hsts_days>},
+    config_option{"connections-per-address", "N",
+                  "of one client, half of them for live pages; 0 for any number", "1000", false,
+                  assign_number<&node_config::connections_per_address, 10'000>,
+                  number_of<&node_config::connections_per_address>},
     config_option{"node-name", "NAME", "this node's name; the host's name when absent", "node-a",
                   false, assign_text<&node_config::node_name>, text_of<&node_config::node_name>},
     config_option{"zone", "NAME", "where this node is", "paris-1", false,
@@ -204,10 +299,25 @@ constexpr std::array options = {
     config_option{"reference-target", "URL",
                   "is always up: if it fails with a monitor, the trouble is this node's",
                   "https://example.com/", true, assign_reference_target,
-                  [](const node_config& config) -> shown {
-                    if (config.reference_target.empty()) return {};
-                    return config.reference_target;
-                  }},
+                  list_of<&node_config::reference_target>},
+    config_option{"oidc-issuer", "URL", "people may sign in through this OpenID Connect provider",
+                  "https://id.example.com", false, assign_oidc<&provider_options::issuer>,
+                  oidc_of<&provider_options::issuer>},
+    config_option{"oidc-client-id", "ID", "under which the provider knows this cluster",
+                  "statushive", false, assign_oidc<&provider_options::client_id>,
+                  oidc_of<&provider_options::client_id>},
+    config_option{"oidc-client-secret", "TEXT", "its secret there, if it has one", "...", false,
+                  assign_oidc<&provider_options::client_secret>,
+                  [](const node_config&) -> shown { return {}; }},
+    config_option{"oidc-scopes", "WORDS", "what to ask the provider for",
+                  "openid email profile groups", false, assign_oidc<&provider_options::scopes>,
+                  oidc_of<&provider_options::scopes>},
+    config_option{"oidc-roles-claim", "NAME", "the claim that says who may do what; else groups",
+                  "realm_access.roles", false, assign_oidc<&provider_options::roles_claim>,
+                  oidc_of<&provider_options::roles_claim>},
+    config_option{"oidc-role", "VALUE=ROLE",
+                  "who has that value in the claim gets in, with that role; repeatable",
+                  "operators=admin", true, assign_oidc_roles, oidc_roles_of},
     config_option{"log-level", "LEVEL", "trace, debug, info, warn, error", "info", false,
                   assign_log_level,
                   [](const node_config& c) -> shown {
@@ -262,6 +372,35 @@ void check_join(std::vector<error>& errors, const node_config& config) {
   }
   if (config.join->port == 0) wrong("join", "needs the port of a member, for example 7400");
   if (config.join == config.cluster) wrong("join", "is this node's own address");
+}
+
+/// Secrets go there, so only by TLS or within this machine.
+void check_private_url(std::vector<error>& errors, std::string option, const std::string& url) {
+  if (const auto target = parse_url(url); target && (target->is_tls || is_loopback(*target)))
+    return;
+  errors.push_back(error(errc::invalid_argument, "invalid_option", "'" + url + "' is no https URL")
+                       .at(std::move(option)));
+}
+
+void check_edge(std::vector<error>& errors, const node_config& config) {
+  const auto require = [&](bool holds, std::string option, std::string what) {
+    if (holds) return;
+    errors.push_back(
+        error(errc::invalid_argument, "invalid_option", std::move(what)).at(std::move(option)));
+  };
+  require(config.tls_cert.size() == config.tls_key.size(), "tls-key",
+          "is given " + std::to_string(config.tls_key.size()) + " times, and --tls-cert " +
+              std::to_string(config.tls_cert.size()) + ": each needs the other");
+  require(config.acme_domain.empty() || config.redirect_http, "redirect-http",
+          "is required with --acme-domain, where port 80 of these names leads: 0.0.0.0:80");
+  require(config.has_https() || !config.redirect_http, "redirect-http",
+          "needs --tls-cert or --acme-domain");
+  require(config.has_https() || config.hsts_days == 0, "hsts-days",
+          "needs --tls-cert or --acme-domain");
+  check_private_url(errors, "acme-directory", config.acme_directory);
+  require(config.oidc.issuer.empty() == config.oidc.client_id.empty(), "oidc-client-id",
+          "and --oidc-issuer need each other");
+  if (!config.oidc.issuer.empty()) check_private_url(errors, "oidc-issuer", config.oidc.issuer);
 }
 
 }  // namespace
@@ -320,6 +459,7 @@ std::vector<error> validate(const node_config& config) {
   check_label(errors, "zone", config.zone);
   if (config.cluster) check_cluster_address(errors, *config.cluster);
   check_join(errors, config);
+  check_edge(errors, config);
   if (config.allow_target) {
     check_count(errors, "allow-target", config.allow_target->size(), allow_targets_max);
   }

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "proto/model/plan.hpp"
+#include "proto/model/provider_options.hpp"
 #include "proto/vocabulary/network.hpp"
 #include "proto/vocabulary/result.hpp"
 
@@ -46,6 +47,14 @@ struct node_config {
   /// Whose X-Forwarded headers say where a request came from and went to; at most
   /// trusted_proxies_max.
   std::vector<cidr> trusted_proxy;
+  unsigned connections_per_address = 1000;  ///< 0: any number.
+  std::vector<std::string> tls_cert;        ///< Paths; as many as of the next.
+  std::vector<std::string> tls_key;
+  std::vector<std::string> acme_domain;
+  std::string acme_directory = "https://acme-v02.api.letsencrypt.org/directory";
+  std::optional<endpoint> redirect_http;
+  unsigned hsts_days = 0;
+  provider_options oidc;
   std::string channel_types;  ///< A directory with more of them; may be empty.
   std::string watchdog_url;   ///< Fetched while notifications can leave; never printed.
   // Settings of the cluster: absent leaves the cluster's value as it is.
@@ -56,6 +65,8 @@ struct node_config {
   // Only from the environment, and never printed.
   std::string admin_email = "admin@localhost";
   std::string admin_password;  ///< Empty: one is generated.
+
+  [[nodiscard]] bool has_https() const { return !tls_cert.empty() || !acme_domain.empty(); }
 };
 
 /// One option of the daemon. The table of these drives the flags, the environment, the file,

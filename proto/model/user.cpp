@@ -5,10 +5,17 @@
 #include "proto/vocabulary/text.hpp"
 
 namespace statushive {
+const record& second_factor::rows() {
+  return record::numbered<"second factor", &second_factor::sealed_secret, &second_factor::last_step,
+                          &second_factor::recovery_hashes>();
+}
+const record& factor_proof::rows() {
+  return record::numbered<"factor proof", &factor_proof::step, &factor_proof::recovery_hash>();
+}
 const record& user::rows() {
   return record::numbered<"user", &user::id, &user::account, &user::email, &user::role,
                           &user::password_hash, &user::created_at, &user::updated_at,
-                          &user::revision>();
+                          &user::revision, &user::second_factor>();
 }
 const record& profile::rows() {
   return record::numbered<"profile", &profile::user, &profile::plan>();

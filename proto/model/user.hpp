@@ -3,6 +3,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "proto/fields/record.hpp"
 #include "proto/model/plan.hpp"
@@ -18,6 +19,26 @@ template <>
 inline constexpr auto names_of_enum<role> =
     names_table<role>({{role::viewer, "viewer"}, {role::editor, "editor"}, {role::admin, "admin"}});
 
+/// What a login with a password needs besides: a code of RFC 6238, or a recovery code. Each is good
+/// once.
+struct second_factor {
+  std::string sealed_secret;
+  uint64_t last_step = 0;                    ///< Of the latest code that was taken.
+  std::vector<std::string> recovery_hashes;  ///< SHA-256 of those that are left.
+
+  static const record& rows();
+  friend bool operator==(const second_factor&, const second_factor&) = default;
+};
+
+/// What a login uses up of a second factor: one of the two.
+struct factor_proof {
+  uint64_t step = 0;
+  std::string recovery_hash;
+
+  static const record& rows();
+  friend bool operator==(const factor_proof&, const factor_proof&) = default;
+};
+
 /// Somebody who logs in. Belongs to one account; e-mail addresses are unique in the cluster.
 struct user {
   user_id id;
@@ -28,6 +49,7 @@ struct user {
   timestamp created_at;
   timestamp updated_at;
   uint64_t revision = 0;  ///< Log index of the last change.
+  std::optional<statushive::second_factor> second_factor = {};  ///< Shown without its content.
 
   static const record& rows();
   friend bool operator==(const user&, const user&) = default;

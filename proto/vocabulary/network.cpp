@@ -143,4 +143,10 @@ std::optional<std::string_view> address_policy::refusal(const ip_address& addres
   return {};
 }
 
+bool is_loopback(const url_target& target) {
+  if (!target.literal) return target.host == "localhost";
+  return cidr::parse("127.0.0.0/8")->contains(*target.literal) ||
+         cidr::parse("::1")->contains(*target.literal);
+}
+
 }  // namespace statushive

@@ -68,6 +68,9 @@ struct url_target {
   std::optional<ip_address> literal;
 };
 
+/// By its address, or as `localhost`.
+[[nodiscard]] bool is_loopback(const url_target& target);
+
 /// Longest URL that a monitor may have, in characters.
 inline constexpr size_t url_characters_max = 2048;
 

@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <span>
+#include <string>
 
 namespace statushive {
 
@@ -12,6 +13,12 @@ class random_source {
   virtual ~random_source() = default;
   virtual void fill(std::span<uint8_t> bytes) = 0;
 };
+
+[[nodiscard]] inline std::string random_bytes(size_t count, random_source& from) {
+  std::string bytes(count, '\0');
+  from.fill({reinterpret_cast<uint8_t*>(bytes.data()), count});
+  return bytes;
+}
 
 /// getrandom(2): good enough for keys and tokens. Aborts if the kernel refuses.
 class system_random final : public random_source {

@@ -17,6 +17,8 @@
 #include "rest/daemon/logging.hpp"
 #include "rest/daemon/node.hpp"
 #include "rest/daemon/options.hpp"
+#include "rest/daemon/service_manager.hpp"
+#include "rest/daemon/usage.hpp"
 #include "rest/daemon/version.hpp"
 
 namespace {
@@ -125,12 +127,16 @@ int serve(const node_config& config, const sigset_t& signals) {
   std::printf("statushived ready http=%s cluster=%s node=%s\n", node->http_address().c_str(),
               node->cluster_address().c_str(), node->name().c_str());
   std::fflush(stdout);
+  const rest::service_manager systemd(rest::process_environment("NOTIFY_SOCKET"));
+  systemd.tell("READY=1\nSTATUS=serving on " + node->http_address());
 
   int signal = 0;
   while (signal == 0 && !node->failure()) {
     signal = wait_for_signal(signals, tick_interval);
     if (signal == 0) node->tick();
+    if (systemd.is_listening() && node->is_alive()) systemd.tell("WATCHDOG=1");
   }
+  systemd.tell("STOPPING=1");
   if (signal == SIGTERM || signal == SIGINT) spdlog::info("stopping on signal {}", signal);
   const signal_watch watch(signals, stop_patience, [](int second) {
     end_at_once(failed,
@@ -162,8 +168,11 @@ int main(int argc, char** argv) {
 
   const auto asked = rest::read_invocation(argc, argv, rest::process_environment);
   using purpose = rest::invocation::purpose;
-  if (asked.wanted == purpose::print_help) {
-    std::fputs(rest::help_text().c_str(), stdout);
+  for (const auto& [wanted, text] : {std::pair{purpose::print_help, &rest::help_text},
+                                     std::pair{purpose::print_manual, &rest::manual_text},
+                                     std::pair{purpose::print_example, &rest::example_text}}) {
+    if (asked.wanted != wanted) continue;
+    std::fputs(text().c_str(), stdout);
     return stopped;
   }
   if (asked.wanted == purpose::print_version) {

@@ -1,6 +1,7 @@
 #include "rest/daemon/node.hpp"
 
 #include <algorithm>
+#include <filesystem>
 #include <future>
 #include <mutex>
 #include <utility>
@@ -13,8 +14,10 @@
 #include "actors/system/monitoring.hpp"
 #include "cluster/admission/joining.hpp"
 #include "cluster/control/control_plane.hpp"
+#include "cluster/identity/base64url.hpp"
 #include "cluster/identity/cluster_key.hpp"
 #include "cluster/identity/data_directory.hpp"
+#include "cluster/identity/local_access.hpp"
 #include "proto/vocabulary/open_files.hpp"
 #include "rest/daemon/announcement.hpp"
 #include "rest/daemon/cluster_connection.hpp"
@@ -29,6 +32,7 @@
 #include "rest/handlers/api.hpp"
 #include "rest/handlers/conventions/request_limits.hpp"
 #include "rest/http/server.hpp"
+#include "rest/https/https_keeper.hpp"
 #include "rest/json/event_fields.hpp"
 #include "rest/metrics/node_metrics.hpp"
 #include "rest/public/page_rendering.hpp"
@@ -89,6 +93,7 @@ class running_node final : public node {
     auto telling = notifier_options_of(config_);
     if (!telling) return telling.failure();
     if (auto opened = open_directory(); !opened) return opened;
+    if (auto prepared = prepare_edge(); !prepared) return prepared;
     telling->self = directory_->identity().node;
     telling->on_failure = [this](const error& failure) { failure_.put(failure); };
     notifier_ = notify::notifier::make(*std::move(telling), *key_, clock_, random_);
@@ -121,10 +126,15 @@ class running_node final : public node {
     notifier_->note(std::move(nodes));
     keeper_->tick();
     losses_.look(monitoring_->lost());
+    if (https_) https_->tick();
   }
+
+  bool is_alive() override { return monitoring_->has_turned() && server_->has_turned(); }
 
   void stop() override {
     if (std::exchange(is_stopped_, true)) return;
+    if (std::error_code gone; directory_)
+      std::filesystem::remove(directory_->path() + '/' + cluster::local_access::file, gone);
     if (server_) server_->stop(drain_patience);
     if (cluster_ && !failure_.get()) cluster_->hand_over();
     if (gateways_) gateways_->stop();
@@ -231,14 +241,27 @@ class running_node final : public node {
                monitoring_->counters(), directory_->path(), clock_.steady_now());
   }
 
+  [[nodiscard]] std::string public_address() const {
+    if (!config_.public_url.empty()) return config_.public_url;
+    if (!config_.acme_domain.empty())
+      return "https://" + endpoint{config_.acme_domain.front(), port_}.str();
+    return (https_ ? "https://" : "http://") + own_address().str();
+  }
+
+  /// Where this machine reaches the server.
+  [[nodiscard]] endpoint own_address() const {
+    const auto& host = config_.http.host;
+    if (host == "0.0.0.0" || host == "*") return {"127.0.0.1", port_};
+    return {host == "::" ? "::1" : host, port_};
+  }
+
   /// Only once in a cluster's life: logs are read by more people than the data directory.
   void print_sign_in_link() {
     kept_password_.look(control_->view());
     const auto first = kept_password_.owner();
     if (!first) return;
     spdlog::warn("open this link within an hour to choose your login: {}/welcome#{}",
-                 config_.public_url.empty() ? "http://" + http_address() : config_.public_url,
-                 make_sign_in_code(*first, *key_, clock_.now()));
+                 public_address(), make_sign_in_code(*first, *key_, clock_.now()));
   }
 
   void look_at_the_disk() {
@@ -309,21 +332,36 @@ class running_node final : public node {
       spdlog::error("damaged heartbeats: {}", one.what);
   }
 
+  /// Before a cluster is founded or disturbed: a wrong certificate ends the start.
+  result<void> prepare_edge() {
+    hooks_.render = render_failure;
+    hooks_.log = [](std::string_view where, std::string_view what) {
+      spdlog::error("{}: {}", where, what);
+    };
+    hooks_.filter = [this](auto&&... all) { filter_(all...); };
+    hooks_.client_of = [this](const auto& asked) {
+      return client_of(asked, config_.trusted_proxy);
+    };
+    if (!config_.has_https()) return {};
+    https_.emplace(https_keeper::parts{config_, *directory_, *key_, clock_,
+                                       [](const auto& line) { spdlog::info("{}", line); },
+                                       [](const auto& line) { spdlog::warn("{}", line); }});
+    return https_->equip(hooks_);
+  }
+
   result<void> start_edge() {
     look_at_the_load();
     const node_hooks hooks{std::bind_front(&actors::monitoring::try_check, monitoring_.get()),
                            std::bind_front(&actors::monitoring::view_draft, monitoring_.get()),
                            [this] { return load_.current(); },
                            std::bind_front(&actors::monitoring::check_now, monitoring_.get())};
-    gateways_.emplace(gateways::parts{
-        *control_, *database_, cluster_->heartbeats(), cluster_->questions(),
-        [this] { return cluster_->links(); }, [this] { return cluster_->troubles(); }, *keeper_,
-        pages_, *space_, *key_, self_.id, version, clock_, random_, event_text, *notifier_, hooks});
+    gateways_.emplace(gateways::parts{*control_, *database_, cluster_->heartbeats(),
+                                      cluster_->questions(), [this] { return cluster_->links(); },
+                                      [this] { return cluster_->troubles(); }, *keeper_, pages_,
+                                      *space_, *key_, self_.id, version, clock_, random_,
+                                      event_text, *notifier_, hooks, local_token_, config_.oidc});
     event_log_->tell(*gateways_);
     metrics_.emplace([this](figure_list& out) { show(out); }, clock_);
-    const auto log = [](std::string_view where, std::string_view what) {
-      spdlog::error("{}: {}", where, what);
-    };
     const api_gateways api{
         gateways_->monitors(),      gateways_->history(),      gateways_->incidents(),
         gateways_->owned(),         gateways_->status_pages(), gateways_->sessions(),
@@ -331,24 +369,28 @@ class running_node final : public node {
         gateways_->audit(),         gateways_->cluster(),      gateways_->storage(),
         gateways_->backups(),       gateways_->public_pages(), gateways_->events(),
         gateways_->notifications(), gateways_->fleet(),        gateways_->vantage(),
-        gateways_->pushes()};
+        gateways_->pushes(),        gateways_->provider()};
     const api_options options{.limits = limits_,
                               .trusted_proxies = config_.trusted_proxy,
                               .public_url = config_.public_url,
                               .metrics = [this] { return metrics_->text(); },
-                              .log = log,
+                              .log = hooks_.log,
                               .dashboard = dashboard_files()};
     const auto observe = [this](http::method asked, std::string_view route, int status,
                                 std::chrono::nanoseconds took) {
       metrics_->observe(asked, route, status, took);
     };
-    server_.emplace(api_routes(api, options), http::limits{.proxies = config_.trusted_proxy},
-                    http::server::hooks{render_failure, log, api_filter(api.settings, observe)});
+    filter_ = api_filter(api.settings, observe);
+    server_.emplace(api_routes(api, options),
+                    http::limits{.connections_of_client_max = config_.connections_per_address,
+                                 .proxies = config_.trusted_proxy},
+                    hooks_);
     auto port = server_->start(config_.http);
     if (!port) return port.failure();
     port_ = *port;
-    spdlog::info("serving on {}", http_address());
-    return {};
+    if (auto started = https_ ? https_->start(port_) : result<void>(); !started) return started;
+    spdlog::info("serving {}on {}", https_ ? "HTTPS " : "", http_address());
+    return cluster::local_access{"http://" + own_address().str(), local_token_}.write(*directory_);
   }
 
   /// Asked by requests only, so while everything runs.
@@ -356,6 +398,7 @@ class running_node final : public node {
     out.add("statushive_build_info", "Always 1; the label says which version runs.", 1,
             {{"version", version}});
     out.add(server_->counters());
+    if (https_) https_->show(out);
     monitoring_->show(out);
     out.add(engine_->counters());
     out.add(writer_->counters());
@@ -380,6 +423,8 @@ class running_node final : public node {
   system_clock clock_;
   system_random random_;
   storage::environment disk_ = storage::environment::disk();
+  const std::string local_token_ =
+      std::string(cluster::local_access::token_prefix) + to_base64url(random_bytes(32, random_));
   member self_;
   uint16_t port_ = 0;
   bool is_stopped_ = false;
@@ -406,6 +451,9 @@ class running_node final : public node {
   std::unique_ptr<checks::check_engine> engine_;
   std::optional<gateways> gateways_;
   std::optional<node_metrics> metrics_;
+  http::server::answer_filter filter_;
+  http::server::hooks hooks_;
+  std::optional<https_keeper> https_;
   std::optional<http::server> server_;
 };
 

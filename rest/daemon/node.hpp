@@ -30,6 +30,9 @@ class node {
   [[nodiscard]] virtual std::string name() const = 0;
   /// Once a second: looks at the disk.
   virtual void tick() = 0;
+  /// Whether the threads that serve and schedule have run since this was last true. It asks
+  /// neither disk nor leader: their trouble is no reason to kill a node.
+  [[nodiscard]] virtual bool is_alive() = 0;
   /// Stops accepting, lets requests end, flushes and ends every thread. Idempotent.
   virtual void stop() = 0;
   /// What went wrong for good, if something did.

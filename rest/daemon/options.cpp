@@ -46,6 +46,8 @@ struct flags {
   bool wants_help = false;
   bool wants_version = false;
   bool wants_config = false;
+  bool wants_manual = false;
+  bool wants_example = false;
 };
 
 flags read_flags(int argc, const char* const* argv, std::vector<error>& mistakes) {
@@ -59,6 +61,8 @@ flags read_flags(int argc, const char* const* argv, std::vector<error>& mistakes
   app.add_flag("--help,-h", read.wants_help);
   app.add_flag("--version", read.wants_version);
   app.add_flag("--print-config", read.wants_config);
+  app.add_flag("--print-manual", read.wants_manual);
+  app.add_flag("--print-example", read.wants_example);
   for (const auto& option : config_options()) {
     auto& values = given[std::string(option.name)];
     auto names = "--" + std::string(option.name);
@@ -101,6 +105,24 @@ texts meant(const config_option& option, const texts& typed) {
   }
   if (values.empty() && !option.is_repeatable) values.emplace_back();
   return values;
+}
+
+/// As services and containers are given secrets: the variable's value, else the first line of the
+/// file that NAME_FILE names.
+std::optional<std::string> variable_or_file(const std::string& name,
+                                            const environment_lookup& variables,
+                                            std::vector<error>& mistakes) {
+  const auto path = variables(name + "_FILE");
+  if (auto value = variables(name); value || !path) return value;
+  std::ifstream file(*path);
+  std::string line;
+  if (!std::getline(file, line)) {
+    mistakes.push_back(mistake(name + "_FILE", *path + " cannot be read, or is empty"));
+    return {};
+  }
+  if (line.starts_with("\xef\xbb\xbf")) line.erase(0, 3);
+  if (line.ends_with('\r')) line.pop_back();
+  return line;
 }
 
 source read_environment(const environment_lookup& environment) {
@@ -183,16 +205,20 @@ std::optional<std::string> process_environment(const std::string& name) {
   return value;
 }
 
-invocation read_invocation(int argc, const char* const* argv,
-                           const environment_lookup& environment) {
+invocation read_invocation(int argc, const char* const* argv, const environment_lookup& variables) {
   invocation asked;
   auto& mistakes = asked.mistakes;
+  const auto environment = [&](const std::string& name) {
+    return variable_or_file(name, variables, mistakes);
+  };
   auto flags = read_flags(argc, argv, mistakes);
   if (flags.wants_help) asked.wanted = invocation::purpose::print_help;
   if (flags.wants_version) asked.wanted = invocation::purpose::print_version;
   if (flags.wants_config) asked.wanted = invocation::purpose::print_config;
+  if (flags.wants_manual) asked.wanted = invocation::purpose::print_manual;
+  if (flags.wants_example) asked.wanted = invocation::purpose::print_example;
 
-  const auto file = flags.config_file ? flags.config_file : environment("STATUSHIVE_CONFIG");
+  const auto file = flags.config_file ? flags.config_file : variables("STATUSHIVE_CONFIG");
   const auto from_file = file ? read_file(*file, mistakes) : source();
   if (from_file) {
     assign(
@@ -222,30 +248,6 @@ invocation read_invocation(int argc, const char* const* argv,
     if (!token) mistakes.push_back(error(token.failure()).at("--join-token"));
   }
   return asked;
-}
-
-std::string help_text() {
-  std::ostringstream out;
-  out << "statushived: one node of StatusHive, an uptime monitor with incidents and status "
-         "pages\n\n"
-         "usage: statushived [--config FILE] --data-dir DIR [options]\n\n";
-  const auto line = [&](const std::string& left, std::string_view meaning) {
-    out << "  " << left << std::string(left.size() < 26 ? 26 - left.size() : 1, ' ') << meaning
-        << '\n';
-  };
-  line("--config FILE", "TOML file with any of the options below");
-  for (const auto& option : config_options()) {
-    line("--" + std::string(option.name) + ' ' + std::string(option.value_name), option.meaning);
-  }
-  line("--print-config", "print the whole effective configuration and exit");
-  line("--version", "print the version and exit");
-  line("--help", "print this text and exit");
-  out << "\nEvery option is also an environment variable (--data-dir is STATUSHIVE_DATA_DIR) and a "
-         "key of the file\n"
-         "(data_dir). Flags win over the environment, which wins over the file.\n"
-         "STATUSHIVE_ADMIN_EMAIL and STATUSHIVE_ADMIN_PASSWORD name the first administrator at the "
-         "first start.\n";
-  return out.str();
 }
 
 std::string config_text(const node_config& config) {

@@ -71,7 +71,7 @@ const manifest = addHashed(
 );
 const licences = addHashed(
   'licences.txt',
-  ['preact', '@preact/signals', 'lucide', 'eventsource-parser']
+  ['preact', '@preact/signals', 'lucide', 'eventsource-parser', 'uqr']
     .map((name) => `${name}\n\n${fs.readFileSync(path.join(packages, 'node_modules', name, 'LICENSE'))}`)
     .join('\n\n'),
 );

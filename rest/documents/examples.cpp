@@ -40,6 +40,7 @@ constexpr auto peculiarities = std::to_array<peculiarity>({
     {.pattern = "/api/cluster/settings",
      .body = R"({"default_plan": "$DEFAULT_PLAN"})",
      .read_first = "DEFAULT_PLAN"},
+    {.pattern = "/api/me/second-factor", .body = R"({"current_password": "$PASSWORD"})"},
     {.pattern = "/api/me/password",
      .body = R"({"current_password": "$PASSWORD", "new_password": "$NEW_PASSWORD"})"},
     {.pattern = "/api/events", .query = "follow=false"},

@@ -111,7 +111,8 @@ class reference_writer {
 
   void add_need(const field& about) {
     if (about.use == field_use::required) out_ += ", required";
-    if (about.fallback == "null" || about.fallback == "all of them") return;
+    if (about.fallback == "null" || about.fallback == "[]" || about.fallback == "all of them")
+      return;
     if (const auto fallback = fallback_text(about, words_); !fallback.empty()) {
       out_ += ", default " + fallback;
     }
@@ -121,6 +122,7 @@ class reference_writer {
   std::string told_type(const field& about) {
     constexpr size_t long_list = 12;
     auto text = type_text(about, routes_, words_);
+    if (about.type == field_type::boolean && !about.is_nullable) return "boolean";
     constexpr std::string_view needless = "text of ";  // "1 to 200 characters" says it.
     if (text.starts_with(needless)) return text.substr(needless.size());
     if (about.choices.size() <= long_list || told_choices_.insert(text).second) return text;
@@ -130,9 +132,19 @@ class reference_writer {
   void add_field(const field& about, bool is_given) {
     out_ += "- `" + std::string(about.name) + "`: " + told_type(about);
     if (is_given) add_need(about);
-    if (extent_ != llms_extent::brief || about.use != field_use::read_only)
-      out_ += ". " + std::string(about.meaning.english);
+    if (!is_bare(about)) out_ += ". " + std::string(about.meaning.english);
     out_ += '\n';
+  }
+
+  /// Whether it stands without its meaning.
+  [[nodiscard]] bool is_bare(const field& about) const {
+    return extent_ == llms_extent::brief && about.use == field_use::read_only;
+  }
+
+  [[nodiscard]] bool says_no_more_than_its_shape(const field& about) {
+    const auto type = type_text(about, routes_, words_);
+    return about.type == field_type::boolean || type == plain_type(about) ||
+           type == "list of texts";
   }
 
   void add(const operation& about, std::span<const route_group> earlier) {
@@ -216,6 +228,7 @@ class reference_writer {
     out_ += "}`\n";
     for (const auto& one : answer.fields) {
       if (routes_.object_of(one) != nullptr || one.meaning.english.empty()) continue;
+      if (is_bare(one) && says_no_more_than_its_shape(one)) continue;
       if (told_.insert(key_of(one)).second) add_field(one, false);
     }
   }

@@ -12,8 +12,10 @@
 #include "rest/handlers/conventions/cors.hpp"
 #include "rest/handlers/conventions/page_visit.hpp"
 #include "rest/handlers/conventions/serving.hpp"
+#include "rest/handlers/conventions/source_address.hpp"
 #include "rest/handlers/dashboard/browser_session_handler.hpp"
 #include "rest/handlers/dashboard/dashboard_handler.hpp"
+#include "rest/handlers/dashboard/provider_handler.hpp"
 #include "rest/handlers/document_handler.hpp"
 #include "rest/handlers/event_handler.hpp"
 #include "rest/handlers/fleet/fleet_handler.hpp"
@@ -49,6 +51,8 @@ std::vector<api_route> resource_routes(const api_gateways& gateways, const api_o
   };
   add(session_routes(gateways.sessions));
   add(browser_session_routes(gateways.sessions, gateways.users, outside_of(options)));
+  if (gateways.provider != nullptr)
+    add(provider_routes(*gateways.provider, outside_of(options), options.log));
   add(monitor_routes(gateways.monitors));
   add(history_routes(gateways.history));
   add(incident_routes(gateways.incidents));
@@ -86,7 +90,8 @@ std::vector<http::route> api_routes(const api_gateways& gateways, const api_opti
   auto documents = document_routes(declared, outside_of(options));
   std::move(documents.begin(), documents.end(), std::back_inserter(declared));
   add_dashboard(declared,
-                {options.dashboard, gateways.public_pages, gateways.settings, outside_of(options)});
+                {options.dashboard, gateways.public_pages, gateways.settings, outside_of(options),
+                 gateways.provider != nullptr ? gateways.provider->name() : ""});
   std::vector<http::route> routes;
   for (auto& one : declared)
     routes.push_back(served(std::move(one), shared));
@@ -101,6 +106,12 @@ std::vector<route_description> api_descriptions(const api_gateways& gateways,
   auto documents = document_descriptions();
   std::move(documents.begin(), documents.end(), std::back_inserter(descriptions));
   return descriptions;
+}
+
+std::string client_of(const http::request& request, std::span<const cidr> trusted_proxies) {
+  const auto source = source_address(request, trusted_proxies);
+  const bool is_many = request.is_local || is_from(request, trusted_proxies);
+  return is_many && source == request.peer_address ? std::string() : subscriber_of(source);
 }
 
 http::server::answer_filter api_filter(const settings_gateway& settings, request_observer observe) {

@@ -17,6 +17,7 @@
 #include "actors/gateway/monitor_gateway.hpp"
 #include "actors/gateway/notification_gateway.hpp"
 #include "actors/gateway/owned_gateway.hpp"
+#include "actors/gateway/provider_gateway.hpp"
 #include "actors/gateway/public_page_gateway.hpp"
 #include "actors/gateway/push_gateway.hpp"
 #include "actors/gateway/session_gateway.hpp"
@@ -56,6 +57,7 @@ struct api_gateways {
   fleet_gateway& fleet;
   vantage_gateway& vantage;
   push_gateway& pushes;
+  provider_gateway* provider = nullptr;
 };
 
 struct api_options {
@@ -99,6 +101,11 @@ using request_observer = std::function<void(http::method asked, std::string_view
 /// headers that pages of other origins need, and the observer. The gateway must outlive it.
 [[nodiscard]] http::server::answer_filter api_filter(const settings_gateway& settings,
                                                      request_observer observe);
+
+/// For the server's bounds of one client: its address, behind the trusted proxies. Those themselves
+/// and this machine stand for many, and have none.
+[[nodiscard]] std::string client_of(const http::request& request,
+                                    std::span<const cidr> trusted_proxies);
 
 /// What http::server answers by itself (unknown route, method, broken framing, ...), in the API's
 /// form.

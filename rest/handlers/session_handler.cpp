@@ -10,9 +10,12 @@ namespace {
 constexpr std::string_view grant_parameter = "grant_type";
 
 void log_in(session_gateway& sessions, const api_request& request, const answer& to) {
-  const auto given = password_credentials_resource().take(request.body);
-  sessions.log_in(given.email, given.password, request.who.source_address,
+  sessions.log_in(password_credentials_resource().take(request.body), request.who.source_address,
                   to.with<token_grant>(200, rendering(token_resource())));
+}
+
+void log_in_locally(session_gateway& sessions, const api_request& request, const answer& to) {
+  sessions.log_in_locally(request.who, to.with<token_grant>(200, rendering(token_resource())));
 }
 
 void refresh(session_gateway& sessions, const api_request& request, const answer& to) {
@@ -52,6 +55,16 @@ void change_password(session_gateway& sessions, const api_request& request, cons
                            to.with<void>(200, rendering(password_change_resource())));
 }
 
+void offer_factor(session_gateway& sessions, const api_request& request, const answer& to) {
+  to.with<factor_offer>(200,
+                        rendering(factor_offer_resource()))(sessions.offer_factor(request.who));
+}
+
+void set_factor(session_gateway& sessions, const api_request& request, const answer& to) {
+  sessions.set_factor(request.who, factor_change_resource().take(request.body),
+                      to.with<std::vector<std::string>>(200, rendering(recovery_codes_resource())));
+}
+
 std::vector<body_declaration> credentials() {
   return {{.fields = password_credentials_resource().fields(),
            .parameter = grant_parameter,
@@ -78,8 +91,15 @@ std::vector<api_route> session_routes(session_gateway& sessions) {
                  .query = grant_query_resource().fields(),
                  .bodies = credentials(),
                  .answer = answering(200, token_resource()),
-                 .errors = {"invalid_grant", "too_many_attempts", "no_memory"}},
+                 .errors = {"invalid_grant", "otp_required", "too_many_attempts", "no_memory"}},
        .handler = bound(sessions, token)},
+      {.about = {.method = post,
+                 .pattern = "/auth/v1/local",
+                 .needs = access::session,
+                 .group = group,
+                 .summary = "Logs in who has the token in the node's data directory.",
+                 .is_for_visitors = true},
+       .handler = bound(sessions, log_in_locally)},
       {.about = {.method = post,
                  .pattern = "/auth/v1/logout",
                  .needs = access::session,
@@ -113,6 +133,23 @@ std::vector<api_route> session_routes(session_gateway& sessions) {
                  .summary = "Shows who asks, and what their account's plan allows.",
                  .answer = answering(200, self_resource())},
        .handler = bound(sessions, show_self)},
+      {.about = {.method = get,
+                 .pattern = "/api/me/second-factor",
+                 .needs = access::session,
+                 .group = group,
+                 .summary = "Makes up a secret for a second factor (TOTP).",
+                 .answer = answering(200, factor_offer_resource())},
+       .handler = bound(sessions, offer_factor)},
+      {.about = {.method = post,
+                 .pattern = "/api/me/second-factor",
+                 .needs = access::session,
+                 .group = group,
+                 .summary = "Sets or ends one's second factor, and ends one's other sessions.",
+                 .bodies = {{.fields = factor_change_resource().fields(),
+                             .example = R"({"current_password":"correct horse battery staple"})"}},
+                 .answer = answering(200, recovery_codes_resource()),
+                 .errors = {"wrong_password", "too_many_attempts", "no_memory"}},
+       .handler = bound(sessions, set_factor)},
       {.about = {.method = post,
                  .pattern = "/api/me/password",
                  .needs = access::session,

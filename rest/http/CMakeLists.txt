@@ -1,6 +1,6 @@
 statushive_library(
   rest/http
-  HEADERS body_source.hpp gzip.hpp limits.hpp message.hpp response_writer.hpp server.hpp syntax.hpp
+  HEADERS body_source.hpp gzip.hpp limits.hpp message.hpp response_writer.hpp server.hpp syntax.hpp tls_identity.hpp
   SOURCES answer_queue.cpp
           body_stream.cpp
           connection.cpp
@@ -17,9 +17,11 @@ statushive_library(
           server.cpp
           service.cpp
           syntax.cpp
+          tls_identity.cpp
+          transport.cpp
           worker.cpp
   PUBLIC proto_model
-  PRIVATE PkgConfig::libdeflate PkgConfig::pistache Threads::Threads)
+  PRIVATE cluster_certificates OpenSSL::SSL PkgConfig::libdeflate PkgConfig::pistache Threads::Threads)
 # pistache/async.h 0.0.5 has a template that could never be made, at which clang stops when it reads it.
 target_compile_options(rest_http PRIVATE $<$<COMPILE_LANG_AND_ID:CXX,Clang>:-fdelayed-template-parsing
                                                                               -Wno-delayed-template-parsing-in-cxx20>)

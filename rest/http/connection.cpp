@@ -52,17 +52,28 @@ connection::connection(int fd, uint64_t id, std::string peer_address, worker_con
     : fd_(fd),
       id_(id),
       peer_address_(std::move(peer_address)),
+      is_local_(is_to_itself(fd)),
       idle_timeout_(idle_timeout_for(peer_address_, worker.app->bounds())),
       worker_(worker),
       app_(*worker.app),
+      transport_(fd, app_.tls()),
       parser_(app_.bounds()),
       since_(worker.now),
       last_progress_(worker.now),
       input_share_(app_.input()),
-      output_share_(app_.output()) {}
+      output_share_(app_.output()),
+      place_(app_.connections_by_client()),
+      stream_place_(app_.streams_by_client()) {}
 
 connection::~connection() {
   close();
+}
+
+bool connection::take_place() {
+  request first;
+  first.peer_address = peer_address_;
+  first.is_local = is_local_;
+  return place_.take(app_.client_of(first));
 }
 
 void connection::close() {
@@ -83,13 +94,12 @@ connection::interest connection::wanted() const {
   const bool has_room = phase_ == phase::idle || phase_ == phase::receiving ||
                         phase_ == phase::lingering ||
                         parser_.buffered_bytes() < pipelined_bytes_max;
-  return {!input_ended_ && has_room, output_.left() > 0};
+  return {!input_ended_ && has_room, output_.left() > 0 || transport_.awaits_room()};
 }
 
 void connection::on_readable() {
   if (input_ended_ || is_closed()) return;
-  const auto got =
-      ::recv(fd_, worker_.read_buffer.data(), worker_.read_buffer.size(), MSG_DONTWAIT);
+  const auto got = transport_.receive(worker_.read_buffer);
   if (got < 0) {
     if (errno != EAGAIN && errno != EINTR) close();
     return;
@@ -165,6 +175,8 @@ void connection::wait_for_more() {
 void connection::name_request() {
   auto& message = parser_.message();
   message.peer_address = peer_address_;
+  message.is_encrypted = transport_.is_encrypted();
+  message.is_local = is_local_;
   const auto* given = message.header("X-Request-Id");
   if (given != nullptr && is_sane_request_id(*given)) {
     message.request_id = *given;
@@ -179,6 +191,7 @@ void connection::dispatch() {
   asked_at_ = std::chrono::steady_clock::now();
   count(app_.counts().requests);
   ++exchange_;
+  if (auto instead = app_.diverted(message)) return send(*std::move(instead));
   const auto found = message.path == "*"
                          ? router::outcome{nullptr, app_.routes().methods(), {}}
                          : app_.routes().find(message.method, message.path, message.parameters);
@@ -262,9 +275,11 @@ void connection::send(response&& answer, std::shared_ptr<body_source> body) {
   }
   const auto& message = parser_.message();
   const bool is_live = body != nullptr && !answer.body_timeout;
-  if (is_live && sends_body(answer.status, message.method) && !app_.has_room_for_stream()) {
+  if (is_live && sends_body(answer.status, message.method) &&
+      !app_.admit_stream(message, stream_place_)) {
     answer = app_.rendered(
-        {503, "too_many_streams", "The server has as many streams of events as it takes."});
+        {503, "too_many_streams",
+         "The server has as many streams of events as it takes, of all or from this address."});
     body = nullptr;
   }
   app_.filter(message, route_, std::chrono::steady_clock::now() - asked_at_, answer);
@@ -288,6 +303,7 @@ void connection::send(response&& answer, std::shared_ptr<body_source> body) {
 }
 
 void connection::on_writable() {
+  if (transport_.awaits_room()) on_readable();
   if (output_.left() == 0 || is_closed()) return;
   flush();
   pump();
@@ -307,7 +323,7 @@ void connection::flush() {
   size_t burst = 0;
   ask_stream();
   while (output_.left() > 0 && burst < bytes_per_turn) {
-    const auto written = output_.send_some(fd_);
+    const auto written = output_.send_some(transport_);
     if (written < 0) {
       if (errno == EINTR) continue;
       if (errno == EAGAIN) break;
@@ -365,6 +381,7 @@ void connection::take_part(body_part&& part) {
 }
 
 void connection::finish_exchange() {
+  stream_place_.leave();
   if (is_last_exchange_) return linger();
   enter(phase::idle);
   is_body_awaited_ = false;
@@ -379,7 +396,7 @@ void connection::finish_exchange() {
 void connection::linger() {
   enter(phase::lingering);
   input_share_.release();
-  if (input_ended_ || ::shutdown(fd_, SHUT_WR) != 0) close();
+  if (!transport_.end_output() || input_ended_) close();
 }
 
 void connection::on_tick() {

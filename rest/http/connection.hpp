@@ -15,6 +15,7 @@
 #include "rest/http/request_id.hpp"
 #include "rest/http/request_parser.hpp"
 #include "rest/http/service.hpp"
+#include "rest/http/transport.hpp"
 
 namespace statushive::http {
 
@@ -40,6 +41,8 @@ class connection {
   connection(const connection&) = delete;
   connection& operator=(const connection&) = delete;
 
+  /// False when its client has as many as it may.
+  [[nodiscard]] bool take_place();
   void on_readable();
   void on_writable();
   /// False when it is not about the request in flight: late.
@@ -101,10 +104,12 @@ class connection {
   const int fd_;
   const uint64_t id_;
   const std::string peer_address_;
+  const bool is_local_;
   const std::chrono::milliseconds idle_timeout_;
   worker_context& worker_;
   service& app_;
 
+  transport transport_;
   request_parser parser_;
   output_buffer output_;
   std::optional<body_stream> stream_;  ///< While sending a body whose end has not been given.
@@ -123,6 +128,8 @@ class connection {
   bool wants_turn_ = false;
   budget_share input_share_;
   budget_share output_share_;
+  client_tally::place place_;
+  client_tally::place stream_place_;
 };
 
 }  // namespace statushive::http

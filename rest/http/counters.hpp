@@ -22,6 +22,7 @@ struct counters {
   std::atomic<uint64_t> streamed_parts{0};
   std::atomic<uint64_t> streamed_bytes{0};
   std::atomic<uint64_t> aborted_streams{0};
+  std::atomic<uint64_t> ticked_workers{0};  ///< A bit for each.
 };
 
 /// Adds one, without ordering anything.

@@ -24,6 +24,9 @@ struct limits {
   /// `too_many_streams`. The server lowers it to three quarters of connections_max, so that there
   /// is always room for requests that end.
   size_t live_streams_max = 5'000;
+  /// Of one client, as server::hooks names it; one more closes unanswered. Half as many may be such
+  /// streams. 0: any number.
+  size_t connections_of_client_max = 0;
   /// All connections together: bytes of requests that are not yet answered, beyond 64 KiB for each.
   /// Over it: 503.
   size_t pending_input_bytes_max = 64 << 20;

@@ -33,6 +33,8 @@ struct request {
       peer_address;        ///< Numeric, without port; an IPv4 peer of an IPv6 socket in IPv4 form.
   std::string request_id;  ///< The caller's X-Request-Id if it is 1 to 128 of [A-Za-z0-9._-], else
                            ///< a new one.
+  bool is_encrypted = false;  ///< It came to this server by TLS.
+  bool is_local = false;      ///< The peer has the address that it connected to.
 
   /// The first header of that name, in any case; null when absent.
   [[nodiscard]] const std::string* header(std::string_view name) const;

@@ -4,9 +4,6 @@
 #include <array>
 #include <utility>
 
-#include <sys/socket.h>
-#include <sys/uio.h>
-
 namespace statushive::http {
 
 void output_buffer::put(std::string body, std::string_view tail) {
@@ -19,7 +16,7 @@ void output_buffer::put(std::shared_ptr<const std::string> body, std::string_vie
   tail_ = tail;
 }
 
-long output_buffer::send_some(int fd) {
+long output_buffer::send_some(transport& to) {
   std::array<iovec, 3> pieces;
   auto skipped = sent_;
   size_t used = 0;
@@ -30,10 +27,7 @@ long output_buffer::send_some(int fd) {
     // sendmsg(2) only reads what it cannot declare as const.
     pieces[used++] = {const_cast<char*>(piece.data()) + passed, piece.size() - passed};
   }
-  msghdr message{};
-  message.msg_iov = pieces.data();
-  message.msg_iovlen = used;
-  const auto written = ::sendmsg(fd, &message, MSG_NOSIGNAL | MSG_DONTWAIT);
+  const auto written = to.send({pieces.data(), used});
   if (written > 0) sent_ += static_cast<size_t>(written);
   return written;
 }

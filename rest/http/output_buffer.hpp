@@ -5,6 +5,8 @@
 #include <string>
 #include <string_view>
 
+#include "rest/http/transport.hpp"
+
 namespace statushive::http {
 
 /// The bytes that a connection has still to send: a few of framing before and after one body, which
@@ -22,7 +24,7 @@ class output_buffer {
   /// The same with bytes that other buffers hold, too.
   void put(std::shared_ptr<const std::string> body, std::string_view tail);
   /// Sends what the socket takes without waiting. As sendmsg(2) does, negative with errno.
-  [[nodiscard]] long send_some(int fd);
+  [[nodiscard]] long send_some(transport& to);
   /// Forgets what was sent. REQUIRES: left() == 0
   void clear();
 

@@ -1,6 +1,7 @@
 #include "rest/http/server.hpp"
 
 #include <algorithm>
+#include <bit>
 #include <cerrno>
 #include <exception>
 #include <memory>
@@ -85,6 +86,13 @@ class server::state {
     app_->end_drain();
   }
 
+  [[nodiscard]] bool has_turned() {
+    auto& ticked = app_->counts().ticked_workers;
+    if (std::popcount(ticked.load()) < static_cast<int>(app_->bounds().workers)) return false;
+    ticked = 0;
+    return true;
+  }
+
   [[nodiscard]] statistics statistics_now() const {
     const auto& counts = app_->counts();
     const auto& bounds = app_->bounds();
@@ -150,6 +158,10 @@ void server::stop(std::chrono::milliseconds grace) {
   state_->stop(grace);
 }
 
+bool server::has_turned() {
+  return state_->has_turned();
+}
+
 server::statistics server::counters() const {
   return state_->statistics_now();
 }
@@ -169,7 +181,8 @@ const figure_rows<server::statistics> server::statistics::figures = {
     {&statistics::dropped_answers, "statushive_http_dropped_answers_total",
      "Answers that found their connection gone."},
     {&statistics::refused_connections, "statushive_http_refused_connections_total",
-     "Connections closed unanswered because too many were open or the node stops."},
+     "Connections closed unanswered because too many were open, of all or of one address, or "
+     "the node stops."},
     {&statistics::replaced_connections, "statushive_http_replaced_connections_total",
      "Idle connections closed because others needed their place."},
     {&statistics::pending_input_bytes, "statushive_http_pending_bytes",

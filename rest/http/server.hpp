@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -14,6 +15,7 @@
 #include "rest/http/body_source.hpp"
 #include "rest/http/limits.hpp"
 #include "rest/http/message.hpp"
+#include "rest/http/tls_identity.hpp"
 
 namespace statushive::http {
 
@@ -82,6 +84,13 @@ class server {
     failure_renderer render;
     log_sink log;
     answer_filter filter = {};
+    /// Who asks, for the bounds of one client; empty for one that has none. For a new connection
+    /// the request has only its peer. On worker threads, as is the next.
+    std::function<std::string(const request&)> client_of = {};
+    /// An answer in place of any route's, or nothing.
+    std::function<std::optional<response>(const request&)> divert = {};
+    /// With it clients may speak TLS, on the same port.
+    const tls_identity* tls = nullptr;
   };
 
   server(std::vector<route> routes, limits bounds, hooks with);
@@ -99,6 +108,9 @@ class server {
   /// everything and joins the workers. A streamed body that may wait for ever is cut off as soon as
   /// it waits. Idempotent. REQUIRES: not called by a handler.
   void stop(std::chrono::milliseconds grace);
+
+  /// Whether each worker has woken since this was last true, as it does four times a second.
+  [[nodiscard]] bool has_turned();
 
   struct statistics {
     long connections = 0;

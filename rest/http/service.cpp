@@ -26,7 +26,17 @@ service::service(router routes, const limits& bounds, server::hooks with)
       bounds_(bounds),
       hooks_(std::move(with)),
       input_(bounds.pending_input_bytes_max),
-      output_(bounds.pending_output_bytes_max) {}
+      output_(bounds.pending_output_bytes_max),
+      connections_by_client_(bounds.connections_of_client_max),
+      streams_by_client_((bounds.connections_of_client_max + 1) / 2) {}
+
+std::string service::client_of(const request& asked) const {
+  return hooks_.client_of ? hooks_.client_of(asked) : std::string();
+}
+
+std::optional<response> service::diverted(const request& asked) const {
+  return hooks_.divert ? hooks_.divert(asked) : std::nullopt;
+}
 
 response service::rendered(const failure& what) const noexcept {
   response answer;
@@ -87,9 +97,10 @@ void service::release_connection() {
   drained_.notify_all();
 }
 
-bool service::has_room_for_stream() const {
+bool service::admit_stream(const request& asked, client_tally::place& of_client) const {
   // Workers that look at the same time may pass the bound by one each.
-  if (counts_->live_streams < static_cast<long>(bounds_.live_streams_max)) return true;
+  const bool has_room = counts_->live_streams < static_cast<long>(bounds_.live_streams_max);
+  if (has_room && of_client.take(client_of(asked))) return true;
   count(counts_->refused_streams);
   return false;
 }

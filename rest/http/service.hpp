@@ -10,6 +10,7 @@
 
 #include "rest/http/answer_queue.hpp"
 #include "rest/http/byte_budget.hpp"
+#include "rest/http/client_tally.hpp"
 #include "rest/http/counters.hpp"
 #include "rest/http/router.hpp"
 #include "rest/http/server.hpp"
@@ -27,6 +28,11 @@ class service {
   [[nodiscard]] counters& counts() const { return *counts_; }
   [[nodiscard]] byte_budget& input() { return input_; }
   [[nodiscard]] byte_budget& output() { return output_; }
+  [[nodiscard]] client_tally& connections_by_client() { return connections_by_client_; }
+  [[nodiscard]] const tls_identity* tls() const { return hooks_.tls; }
+
+  [[nodiscard]] std::string client_of(const request& asked) const;
+  [[nodiscard]] std::optional<response> diverted(const request& asked) const;
 
   /// Never throws: when the renderer does, the answer is a plain one.
   [[nodiscard]] response rendered(const failure& what) const noexcept;
@@ -39,11 +45,16 @@ class service {
   /// False when there are too many or the server drains.
   [[nodiscard]] bool admit_connection();
   void release_connection();
-  /// For one more body that may wait for ever. Counts when there is none.
-  [[nodiscard]] bool has_room_for_stream() const;
+  [[nodiscard]] client_tally& streams_by_client() { return streams_by_client_; }
+  /// One more body that may wait for ever, which takes its client's place. Counts a refusal.
+  [[nodiscard]] bool admit_stream(const request& asked, client_tally::place& of_client) const;
 
   // The server's starts and stops, one at a time.
-  void add_worker(std::shared_ptr<answer_queue> queue) { queues_.push_back(std::move(queue)); }
+  /// Answers its number, from 0.
+  size_t add_worker(std::shared_ptr<answer_queue> queue) {
+    queues_.push_back(std::move(queue));
+    return queues_.size() - 1;
+  }
   /// Waits for the last connection to go, `grace` at most.
   void drain(std::chrono::milliseconds grace);
   /// The workers are gone.
@@ -57,6 +68,8 @@ class service {
   const std::shared_ptr<counters> counts_ = std::make_shared<counters>();
   byte_budget input_;
   byte_budget output_;
+  client_tally connections_by_client_;
+  client_tally streams_by_client_;
 
   std::vector<std::shared_ptr<answer_queue>> queues_;  ///< To wake the workers.
   std::atomic<bool> is_draining_{false};

@@ -104,7 +104,7 @@ void worker::registerPoller(polling::Epoll& poller) {
     poller.addFd(fd, Pistache::Flags<polling::NotifyOn>(polling::NotifyOn::Read),
                  polling::Tag(static_cast<uint64_t>(fd)));
   }
-  context_.app->add_worker(context_.answers);
+  number_ = context_.app->add_worker(context_.answers);
 }
 
 void worker::onReady(const Pistache::Aio::FdSet& events) {
@@ -137,6 +137,7 @@ void worker::handle(const Pistache::Aio::FdSet::Entry& event) {
   } else if (fd == timer_fd_) {
     uint64_t ignored = 0;
     [[maybe_unused]] const auto read = ::read(timer_fd_, &ignored, sizeof ignored);
+    context_.app->counts().ticked_workers |= uint64_t{1} << number_;
     sweep();
     poke_accept_queue();
   } else {
@@ -166,7 +167,7 @@ void worker::adopt(const std::shared_ptr<Pistache::Tcp::Peer>& peer) {
   const auto id = (static_cast<uint64_t>(++generation_) << 32) | static_cast<uint32_t>(fd);
   auto& at = connections_[fd];
   at.link = std::make_unique<connection>(fd, id, address_of(*peer), context_);
-  at.is_admitted = context_.app->admit_connection() || take_idle_place();
+  at.is_admitted = at.link->take_place() && (context_.app->admit_connection() || take_idle_place());
   if (!at.is_admitted) {
     count(context_.app->counts().refused_connections);
     at.link->close();

@@ -62,6 +62,7 @@ class worker final : public Pistache::Tcp::Transport {
   std::vector<int> doomed_;  ///< Closed at the end of the round, so that no event of the round
                              ///< meets a reused number.
   std::vector<int> turns_;
+  size_t number_ = 0;
   uint32_t generation_ = 0;
   int timer_fd_ = -1;
   int accept_fd_ = -1;  ///< The packaged queue of accepted sockets, once it was heard of.

@@ -103,6 +103,8 @@ constexpr resource_field<nothing, password_credentials> password_table[] = {
       .example = "\"correct horse battery staple\""},
      nullptr,
      [](password_credentials& into, const json_value& value) { into.password = *value.text(); }},
+    {otp_field, nullptr,
+     [](password_credentials& into, const json_value& value) { into.otp = *value.text(); }},
     {{.name = "gotrue_meta_security",
       .type = object,
       .use = optional,
@@ -170,17 +172,63 @@ constexpr resource_field<std::vector<std::string>, nothing> token_keys_table[] =
 };
 constexpr resource<std::vector<std::string>> token_key_lists(token_keys_table);
 
-constexpr resource_field<nothing, password_pair> password_pair_table[] = {
-    {{.name = "current_password",
-      .type = text,
-      .use = required,
+constexpr field current_password_field{
+    .name = "current_password",
+    .type = text,
+    .use = required,
+    .is_secret = true,
+    .low = 1,
+    .high = password_characters_max,
+    .meaning = {"The password that the user has had so far.",
+                "Le mot de passe de l'utilisateur jusqu'à présent."},
+    .example = "\"correct horse battery staple\""};
+
+constexpr resource_field<nothing, factor_change> factor_change_table[] = {
+    {current_password_field, nullptr,
+     [](factor_change& into, const json_value& value) { into.current_password = *value.text(); }},
+    {{.name = "secret",
+      .use = optional,
       .is_secret = true,
-      .low = 1,
-      .high = password_characters_max,
-      .meaning = {"The password that the user has had so far.",
-                  "Le mot de passe de l'utilisateur jusqu'à présent."},
-      .example = "\"correct horse battery staple\""},
+      .low = 26,
+      .high = 128,
+      .meaning = {"In base32. Without it the user has no second factor.",
+                  "En base32. Sans lui, l'utilisateur n'a pas de second facteur."},
+      .example = "\"GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ\""},
      nullptr,
+     [](factor_change& into, const json_value& value) { into.secret = *value.text(); }},
+    {otp_field, nullptr,
+     [](factor_change& into, const json_value& value) { into.otp = *value.text(); }},
+};
+constexpr resource<nothing, factor_change> factor_changes(factor_change_table);
+
+constexpr resource_field<factor_offer, nothing> factor_offer_table[] = {
+    plain_field<factor_offer, &factor_offer::secret>(
+        {.name = "secret",
+         .is_secret = true,
+         .meaning = {"To type into the app.", "À saisir dans l'application."},
+         .example = "\"GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ\""}),
+    plain_field<factor_offer, &factor_offer::url>(
+        {.name = "url",
+         .is_secret = true,
+         .meaning = {"The same for a QR code.", "Le même, pour un code QR."},
+         .example = "\"otpauth://totp/StatusHive:...\""}),
+};
+constexpr resource<factor_offer> factor_offers(factor_offer_table);
+
+constexpr resource_field<std::vector<std::string>, nothing> recovery_codes_table[] = {
+    plain_field<std::vector<std::string>, std::identity{}>(
+        {.name = "recovery_codes",
+         .type = list,
+         .element = text,
+         .meaning =
+             {"Each is good once in place of the app's code; shown only now.",
+              "Chacun remplace une fois le code de l'application ; affichés une seule fois."},
+         .example = "[\"gezd-gnbv-gy3t-qojq\"]"}),
+};
+constexpr resource<std::vector<std::string>> recovery_code_lists(recovery_codes_table);
+
+constexpr resource_field<nothing, password_pair> password_pair_table[] = {
+    {current_password_field, nullptr,
      [](password_pair& into, const json_value& value) { into.current_password = *value.text(); }},
     {{.name = "new_password",
       .type = text,
@@ -232,6 +280,15 @@ const resource<nothing, password_pair>& password_pair_resource() {
 }
 const resource<std::vector<std::string>>& token_keys_resource() {
   return token_key_lists;
+}
+const resource<nothing, factor_change>& factor_change_resource() {
+  return factor_changes;
+}
+const resource<factor_offer>& factor_offer_resource() {
+  return factor_offers;
+}
+const resource<std::vector<std::string>>& recovery_codes_resource() {
+  return recovery_code_lists;
 }
 const resource<profile>& self_resource() {
   return selves;

@@ -8,11 +8,6 @@
 
 namespace statushive::rest {
 
-struct password_credentials {
-  std::string email;
-  std::string password;
-};
-
 struct refresh_credentials {
   std::string refresh_token;
 };
@@ -37,9 +32,22 @@ struct logout_query {
 [[nodiscard]] const resource<nothing, refresh_credentials>& refresh_credentials_resource();
 [[nodiscard]] const resource<nothing, logout_query>& logout_query_resource();
 [[nodiscard]] const resource<nothing, password_pair>& password_pair_resource();
+[[nodiscard]] const resource<nothing, factor_change>& factor_change_resource();
+
+/// The code of a second factor, in a login.
+inline constexpr field otp_field{.name = "otp",
+                                 .use = field_use::optional,
+                                 .is_secret = true,
+                                 .low = 1,
+                                 .high = 40,
+                                 .meaning = {"The app's code, or a recovery code.",
+                                             "Le code de l'application, ou un code de secours."},
+                                 .example = "\"287082\""};
 
 // Answers.
 
+[[nodiscard]] const resource<factor_offer>& factor_offer_resource();
+[[nodiscard]] const resource<std::vector<std::string>>& recovery_codes_resource();
 /// `{"access_token", "refresh_token", ..., "user": {...}}`
 [[nodiscard]] const resource<token_grant>& token_resource();
 /// `{"token_keys": [...]}`

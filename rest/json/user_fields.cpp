@@ -36,9 +36,10 @@ constexpr resource_field<profile, input> user_table[] = {
       .low = password_characters_min,
       .high = password_characters_max,
       .meaning =
-          {"The user's password, which no answer shows; a change of it ends the user's sessions.",
+          {"The user's password, which no answer shows; a change of it ends the user's sessions "
+           "and second factor.",
            "Le mot de passe de l'utilisateur, qu'aucune réponse n'affiche ; le changer met fin aux "
-           "sessions de l'utilisateur."},
+           "sessions et au second facteur de l'utilisateur."},
       .example = "\"correct horse battery staple\""},
      nullptr,
      [](input& into, const json_value& value) { into.changes.password = *value.text(); }},
@@ -78,6 +79,10 @@ constexpr resource_field<profile, input> user_table[] = {
      [](input& into, const json_value& value) {
        into.account = account_id::parse(*value.text()).value();
      }},
+    {{.name = "has_second_factor",
+      .type = boolean,
+      .meaning = {"Whether a login takes `otp`.", "Indique si une connexion exige `otp`."}},
+     [](json_writer& to, const profile& from) { to.value(from.user.second_factor.has_value()); }},
     {{.name = "created_at",
       .type = time,
       .meaning = {"When the user was created.", "La date de création de l'utilisateur."}},

@@ -19,7 +19,7 @@ statushive_program(
   SUITES ${integration_suites}
   SOURCES nodes/past_heartbeats.cpp
   LINK tests_integration tests_support_released tests_support_servers storage_heartbeat storage_log storage_store
-       storage_upkeep)
+       storage_upkeep PkgConfig::liboath)
 target_compile_definitions(integration_test PRIVATE
                            STATUSHIVE_NPM_RUN="${npm_run}"
                            STATUSHIVE_NPM_PACKAGES="${npm_packages}"
@@ -52,8 +52,13 @@ set_property(TEST integration/notifications/providers APPEND PROPERTY
              ENVIRONMENT STATUSHIVE_BUILT_IN_TYPES=${CMAKE_SOURCE_DIR}/actors/channels/channels.toml)
 set_tests_properties(integration/notifications/faults PROPERTIES PROCESSORS 3)
 
-foreach(name monitors pushes reasons)
-  statushive_integration_test(checks/${name} ${npm_run} ${npm_packages} ${CMAKE_BINARY_DIR}/tests/checks-${name} checks/${name}.mjs)
+set(scripts accounts/rescue checks/monitors checks/pushes checks/reasons edge/acme edge/bounds edge/https)
+if(STATUSHIVE_DASHBOARD)
+  list(APPEND scripts accounts/provider accounts/second_factor)
+endif()
+foreach(name IN LISTS scripts)
+  string(REPLACE / - folder ${name})
+  statushive_integration_test(${name} ${npm_run} ${npm_packages} ${CMAKE_BINARY_DIR}/tests/${folder} ${name}.mjs)
 endforeach()
 # It measures time-outs, and needs namespaces.
 set_tests_properties(integration/checks/reasons PROPERTIES RUN_SERIAL ON SKIP_RETURN_CODE 77)

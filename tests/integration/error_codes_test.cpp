@@ -7,6 +7,7 @@
 
 #include <boost/json/serialize.hpp>
 #include <boost/test/unit_test.hpp>
+#include <liboath/oath.h>
 
 #include "tests/integration/nodes/node_process.hpp"
 #include "tests/support/raw_http.hpp"
@@ -200,6 +201,18 @@ struct fixture {
     expect("last_administrator", admin.del("/api/users/" + self));
   }
 
+  void cause_a_missing_code() {
+    make_user("careful@example.com", "free");
+    auto careful = client_of("careful@example.com");
+    std::string code(6, '0');
+    oath_totp_generate("12345678901234567890", 20, std::time(nullptr), 30, 0, 6, code.data());
+    const object factor{{"current_password", member_password},
+                        {"secret", "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ"},
+                        {"otp", code}};
+    BOOST_TEST(careful.post("/api/me/second-factor", factor).status == 200);
+    expect("otp_required", careful.log_in("careful@example.com", member_password));
+  }
+
   void cause_refusals_of_a_cluster_of_one() {
     const auto members = admin.get("/api/cluster/members").json();
     const auto self =
@@ -284,6 +297,7 @@ BOOST_FIXTURE_TEST_CASE(every_documented_error_code_can_be_caused, fixture) {
   cause_bad_framing();
   cause_bad_input();
   cause_denials();
+  cause_a_missing_code();
   cause_refusals_of_a_cluster_of_one();
   cause_refusals_of_names();
   cause_refusals_of_channels();

@@ -8,13 +8,6 @@
 namespace statushive {
 namespace {
 
-constexpr std::pair<std::string monitor_spec::*, const char*> check_secrets[] = {
-    {&monitor_spec::secret_headers, "secret_headers"},
-    {&monitor_spec::password, "password"},
-    {&monitor_spec::bearer_token, "bearer_token"},
-    {&monitor_spec::client_certificate, "client_certificate"},
-    {&monitor_spec::proxy_login, "proxy_login"}};
-
 void seal_text(std::string& text, const cluster::cluster_key& key, random_source& random) {
   if (!text.empty()) text = to_base64url(key.seal(text, random));
 }
@@ -33,7 +26,7 @@ bool goes_elsewhere(const monitor_spec& before, const monitor_spec& after) {
 }  // namespace
 
 result<void> open_secrets(monitor_spec& spec, const cluster::cluster_key& key) {
-  for (const auto& [member, name] : check_secrets) {
+  for (const auto& [member, name] : monitor_secrets) {
     if ((spec.*member).empty()) continue;
     auto opened = key.open(from_base64url(spec.*member).value_or(""));
     if (!opened) return opened.failure();
@@ -45,7 +38,7 @@ result<void> open_secrets(monitor_spec& spec, const cluster::cluster_key& key) {
 result<void> admit_spec(monitor_spec& typed, const cluster::cluster_key& key,
                         random_source& random) {
   if (auto sound = validate_open(typed); !sound) return sound;
-  for (const auto& [member, name] : check_secrets) {
+  for (const auto& [member, name] : monitor_secrets) {
     if (typed.*member == hidden_secret)
       return invalid_field(name, "is what answers show in its place, the secret itself is needed");
     seal_text(typed.*member, key, random);
@@ -56,12 +49,12 @@ result<void> admit_spec(monitor_spec& typed, const cluster::cluster_key& key,
 result<void> admit_patch(monitor_patch& typed, monitor_spec stored, const cluster::cluster_key& key,
                          random_source& random) {
   if (auto opened = open_secrets(stored, key); !opened) return opened;
-  for (const auto& [member, name] : check_secrets) {
+  for (const auto& [member, name] : monitor_secrets) {
     if (typed.find(member) != nullptr && typed[member] == hidden_secret) typed.forget(member);
   }
   const auto merged = changed(stored, typed);
   if (auto sound = validate_open(merged); !sound) return sound;
-  for (const auto& [member, name] : check_secrets) {
+  for (const auto& [member, name] : monitor_secrets) {
     if (typed.find(member) != nullptr) {
       seal_text(typed[member], key, random);
     } else if (!(stored.*member).empty() && goes_elsewhere(stored, merged)) {

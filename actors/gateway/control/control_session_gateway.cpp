@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "actors/gateway/identity/access_token.hpp"
+#include "actors/gateway/identity/one_time_codes.hpp"
 #include "actors/gateway/identity/password_hasher.hpp"
 #include "actors/gateway/identity/secret_text.hpp"
 #include "actors/gateway/identity/sign_in_code.hpp"
@@ -38,12 +39,14 @@ error changed_too_often() {
 }
 
 /// Whether the user's row is not the one any more by which the command was decided.
-bool is_outdated(const command_result& outcome) {
+template <class T>
+bool is_outdated(const result<T>& outcome) {
   return !outcome && outcome.failure().reason() == "if_match_failed";
 }
 
 /// Whether the user went before the command came.
-bool is_without_user(const command_result& outcome) {
+template <class T>
+bool is_without_user(const result<T>& outcome) {
   return !outcome && outcome.failure().reason() == "unknown_user";
 }
 
@@ -77,15 +80,18 @@ caller owner_from(const user& owner, const std::string& source_address) {
 struct control_session_gateway::login_attempt {
   std::string email;
   secret_text password;
+  std::string otp;
   std::string source_address;
   reply<token_grant> answer;
+  std::optional<factor_proof> proof = {};
   int tries = 0;
 };
 
-struct control_session_gateway::password_change {
+/// Of what a user logs in with, which takes their password.
+struct control_session_gateway::confirmed_change {
   caller who;
   secret_text current;
-  secret_text wanted;
+  std::function<result<command_body>()> make;  ///< On the passwords' thread.
   reply<void> answer;
   int tries = 0;
 };
@@ -97,15 +103,32 @@ control_session_gateway::control_session_gateway(const gateway_services& shared)
       attempts_(wrong_passwords_max, addresses_max, "this e-mail address", shared.time),
       unmatched_hash_(unmatched_password_hash(shared.random)) {}
 
-void control_session_gateway::log_in(const std::string& email, const std::string& password,
+void control_session_gateway::log_in(const password_credentials& given,
                                      const std::string& source_address, reply<token_grant> answer) {
   if (services_.is_stopping) return answer(refused_stopping());
-  auto address = normalized_email(email);
+  auto address = normalized_email(given.email);
   if (auto admitted = attempts_.admit(address); !admitted) {
     return answer(admitted.failure());
   }
-  submit(std::shared_ptr<login_attempt>(new login_attempt{std::move(address), secret_text(password),
+  submit(std::shared_ptr<login_attempt>(new login_attempt{std::move(address),
+                                                          secret_text(given.password), given.otp,
                                                           source_address, std::move(answer)}));
+}
+
+void control_session_gateway::log_in_locally(const caller& who, reply<token_grant> answer) {
+  if (who.is_local) return admit(who.user, who.source_address, std::move(answer));
+  answer(error(errc::permission_denied, "scope_missing",
+               "this takes the token in the node's data directory"));
+}
+
+void control_session_gateway::admit(const user_id& who, const std::string& source_address,
+                                    reply<token_grant> answer) {
+  if (services_.is_stopping) return answer(refused_stopping());
+  caller known;
+  known.user = who;
+  const auto owner = self(known);
+  if (!owner) return answer(owner.failure());
+  open(*owner, owner_from(owner->user, source_address), {}, std::move(answer));
 }
 
 void control_session_gateway::refresh(const std::string& text, const std::string& source_address,
@@ -179,11 +202,47 @@ void control_session_gateway::change_password(const caller& who,
                                               const std::string& current_password,
                                               const std::string& new_password, reply<void> answer) {
   if (services_.is_stopping) return answer(refused_stopping());
-  if (auto sound = check_password_change(who, new_password); !sound) {
-    return answer(sound.failure());
+  if (auto allowed = require_session(who); !allowed) return answer(allowed.failure());
+  if (auto sound = validate_password(new_password, "new_password"); !sound) return answer(sound);
+  const auto make =
+      [who, wanted = std::make_shared<secret_text>(new_password)]() -> result<command_body> {
+    auto hash = hash_password(wanted->text);
+    if (!hash) return hash.failure();
+    return command_body(statushive::change_password{who.user, *std::move(hash), who.session});
+  };
+  confirm(who, current_password, make, std::move(answer));
+}
+
+result<factor_offer> control_session_gateway::offer_factor(const caller& who) const {
+  if (services_.is_stopping) return refused_stopping();
+  const auto owner = self(who);
+  if (!owner) return owner.failure();
+  const auto secret = make_totp_secret(services_.random);
+  return factor_offer{secret, totp_url(secret, owner->user.email)};
+}
+
+void control_session_gateway::set_factor(const caller& who, const factor_change& wanted,
+                                         reply<std::vector<std::string>> answer) {
+  if (services_.is_stopping) return answer(refused_stopping());
+  if (auto allowed = require_session(who); !allowed) return answer(allowed.failure());
+  set_second_factor change{who.user, {}, who.session};
+  std::vector<std::string> codes;
+  if (!wanted.secret.empty()) {
+    const auto step = totp_step(wanted.secret, wanted.otp, services_.time.now());
+    if (!step) {
+      return answer(invalid_field("otp", "is not the present code of the secret")
+                        .hinting("the clocks of app and node may differ by 30 seconds at most"));
+    }
+    change.factor = {services_.key.seal(wanted.secret, services_.random), *step, {}};
+    codes = make_recovery_codes(services_.random);
+    for (const auto& code : codes)
+      change.factor->recovery_hashes.push_back(hash_of_recovery_code(code));
   }
-  submit(std::shared_ptr<password_change>(new password_change{
-      who, secret_text(current_password), secret_text(new_password), std::move(answer)}));
+  confirm(
+      who, wanted.current_password, [change] { return command_body(change); },
+      [codes, answer = std::move(answer)](const result<void>& done) {
+        done ? answer(codes) : answer(done.failure());
+      });
 }
 
 void control_session_gateway::show_self(const caller& who, reply<profile> answer) {
@@ -220,10 +279,10 @@ void control_session_gateway::submit(std::shared_ptr<login_attempt> attempt) {
   });
 }
 
-void control_session_gateway::submit(std::shared_ptr<password_change> change) {
+void control_session_gateway::submit(std::shared_ptr<confirmed_change> change) {
   services_.passwords.submit(change->who.account, [this, change](const result<void>& turn) {
     if (!turn) return change->answer(turn.failure());
-    change_password(change);
+    carry_out(change);
   });
 }
 
@@ -249,13 +308,14 @@ void control_session_gateway::end_others(const caller& who, reply<void> answer) 
 }
 
 /// Refuses on the caller's thread what needs no password to be refused.
-result<void> control_session_gateway::check_password_change(const caller& who,
-                                                            const std::string& wanted) {
-  if (auto allowed = require_session(who); !allowed) return allowed;
-  if (auto sound = validate_password(wanted, "new_password"); !sound) return sound;
+void control_session_gateway::confirm(const caller& who, const std::string& password,
+                                      std::function<result<command_body>()> make,
+                                      reply<void> answer) {
   const auto owner = user_of_token(services_.control.view(), who.user);
-  if (!owner) return owner.failure();
-  return attempts_.admit(owner->email);
+  if (!owner) return answer(owner.failure());
+  if (auto admitted = attempts_.admit(owner->email); !admitted) return answer(admitted);
+  submit(std::shared_ptr<confirmed_change>(
+      new confirmed_change{who, secret_text(password), std::move(make), std::move(answer)}));
 }
 
 result<profile> control_session_gateway::self(const caller& who) const {
@@ -274,29 +334,35 @@ void control_session_gateway::log_in(const std::shared_ptr<login_attempt>& attem
   }
   auto owner = authenticated(*attempt);
   if (!owner) return attempt->answer(owner.failure());
+  auto who = owner_from(owner->user, attempt->source_address);
+  who.terms.expected_revisions = {owner->user.revision};
+  open(*std::move(owner), who, attempt->proof, [this, attempt](result<token_grant> grant) {
+    if (is_outdated(grant)) {
+      if (++attempt->tries < tries_max) return submit(attempt);
+      return attempt->answer(changed_too_often());
+    }
+    if (is_without_user(grant)) return attempt->answer(wrong_credentials());
+    attempt->answer(std::move(grant));
+  });
+}
+
+void control_session_gateway::open(profile owner, const caller& who,
+                                   std::optional<factor_proof> proof, reply<token_grant> answer) {
   const auto token =
       refresh_token::make(services_.proposer.make_id<session_id>(), services_.random);
   const auto now = services_.time.now();
-  const session opened{token.session, owner->user.id, token.hash(), now, now + refresh_token_life};
-  auto who = owner_from(owner->user, attempt->source_address);
-  who.terms.expected_revisions = {owner->user.revision};
-  auto grant = grant_for(*std::move(owner), token);
-  if (!grant) return attempt->answer(grant.failure());
-  services_.proposer.propose(
-      who, open_session{opened},
-      [this, attempt, grant = *std::move(grant)](const command_result& outcome) mutable {
-        if (is_outdated(outcome)) {
-          if (++attempt->tries < tries_max) return submit(attempt);
-          return attempt->answer(changed_too_often());
-        }
-        if (is_without_user(outcome)) return attempt->answer(wrong_credentials());
-        if (!outcome) return attempt->answer(outcome.failure());
-        attempt->answer(std::move(grant));
-      });
+  const session opened{token.session, owner.user.id, token.hash(), now, now + refresh_token_life};
+  auto grant = grant_for(std::move(owner), token);
+  if (!grant) return answer(grant.failure());
+  services_.proposer.propose(who, open_session{opened, std::move(proof)},
+                             [grant = *std::move(grant),
+                              answer = std::move(answer)](const command_result& outcome) mutable {
+                               outcome ? answer(std::move(grant)) : answer(outcome.failure());
+                             });
 }
 
-/// The same about the current password.
-void control_session_gateway::change_password(const std::shared_ptr<password_change>& change) {
+/// As log_in, about the current password.
+void control_session_gateway::carry_out(const std::shared_ptr<confirmed_change>& change) {
   const auto owner = user_of_token(services_.control.view(), change->who.user);
   if (!owner) return change->answer(owner.failure());
   if (auto admitted = attempts_.admit(owner->email); !admitted) {
@@ -309,24 +375,22 @@ void control_session_gateway::change_password(const std::shared_ptr<password_cha
     return change->answer(wrong_password());
   }
   attempts_.forgive(owner->email);
-  auto hash = hash_password(change->wanted.text);
-  if (!hash) return change->answer(hash.failure());
+  auto body = change->make();
+  if (!body) return change->answer(body.failure());
   auto who = change->who;
   who.terms.expected_revisions = {owner->revision};
-  services_.proposer.propose(who,
-                             statushive::change_password{who.user, *std::move(hash), who.session},
-                             [this, change](const command_result& outcome) {
-                               if (is_outdated(outcome)) {
-                                 if (++change->tries < tries_max) return submit(change);
-                                 return change->answer(changed_too_often());
-                               }
-                               if (!outcome) return change->answer(outcome.failure());
-                               change->answer({});
-                             });
+  services_.proposer.propose(who, *std::move(body), [this, change](const command_result& outcome) {
+    if (is_outdated(outcome)) {
+      if (++change->tries < tries_max) return submit(change);
+      return change->answer(changed_too_often());
+    }
+    if (!outcome) return change->answer(outcome.failure());
+    change->answer({});
+  });
 }
 
-/// The user, if the password is theirs. Who does not exist costs the same time.
-result<profile> control_session_gateway::authenticated(const login_attempt& attempt) {
+/// The user, if password and code are theirs. Who does not exist costs the same time.
+result<profile> control_session_gateway::authenticated(login_attempt& attempt) {
   const auto now = services_.control.view();
   auto found = find_user_by_email(now, attempt.email);
   if (!found) return found.failure();
@@ -336,6 +400,20 @@ result<profile> control_session_gateway::authenticated(const login_attempt& atte
   if (!*found || !*is_right) {
     attempts_.count(attempt.email);
     return wrong_credentials();
+  }
+  attempt.proof.reset();
+  if (const auto& factor = (*found)->second_factor) {
+    if (attempt.otp.empty())
+      return error(errc::invalid_argument, "otp_required", "the user has a second factor")
+          .at("otp");
+    const auto secret = services_.key.open(factor->sealed_secret);
+    if (!secret) return secret.failure();
+    attempt.proof = proof_of(attempt.otp, *factor, *secret, services_.time.now());
+    if (!attempt.proof) {
+      attempts_.count(attempt.email);
+      return error(errc::invalid_argument, "invalid_grant",
+                   "the code is wrong, or was used already");
+    }
   }
   attempts_.forgive(attempt.email);
   return profile_of(now, **std::move(found));

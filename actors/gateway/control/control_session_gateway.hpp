@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 
 #include "actors/gateway/control/gateway_services.hpp"
@@ -26,8 +27,9 @@ class control_session_gateway final : public session_gateway {
 
   explicit control_session_gateway(const gateway_services& shared);
 
-  void log_in(const std::string& email, const std::string& password,
-              const std::string& source_address, reply<token_grant> answer) override;
+  void log_in(const password_credentials& given, const std::string& source_address,
+              reply<token_grant> answer) override;
+  void log_in_locally(const caller& who, reply<token_grant> answer) override;
   void refresh(const std::string& refresh_token, const std::string& source_address,
                reply<token_grant> answer) override;
   [[nodiscard]] result<token_grant> resume(std::string_view refresh_token) const override;
@@ -37,7 +39,13 @@ class control_session_gateway final : public session_gateway {
   void log_out(const caller& who, logout_scope which, reply<void> answer) override;
   void change_password(const caller& who, const std::string& current_password,
                        const std::string& new_password, reply<void> answer) override;
+  [[nodiscard]] result<factor_offer> offer_factor(const caller& who) const override;
+  void set_factor(const caller& who, const factor_change& wanted,
+                  reply<std::vector<std::string>> answer) override;
   void show_self(const caller& who, reply<profile> answer) override;
+
+  /// A session for somebody who has proved elsewhere who they are.
+  void admit(const user_id& who, const std::string& source_address, reply<token_grant> answer);
 
   struct statistics {
     uint64_t attempts_failed = 0;
@@ -51,17 +59,20 @@ class control_session_gateway final : public session_gateway {
 
  private:
   struct login_attempt;
-  struct password_change;
+  struct confirmed_change;
 
   void submit(std::shared_ptr<login_attempt> attempt);
-  void submit(std::shared_ptr<password_change> change);
+  void submit(std::shared_ptr<confirmed_change> change);
   void end_each(const caller& who, std::vector<session_id> sessions, reply<void> answer);
   void end_others(const caller& who, reply<void> answer);
-  [[nodiscard]] result<void> check_password_change(const caller& who, const std::string& wanted);
+  void confirm(const caller& who, const std::string& password,
+               std::function<result<command_body>()> make, reply<void> answer);
   [[nodiscard]] result<profile> self(const caller& who) const;
   void log_in(const std::shared_ptr<login_attempt>& attempt);
-  void change_password(const std::shared_ptr<password_change>& change);
-  [[nodiscard]] result<profile> authenticated(const login_attempt& attempt);
+  void carry_out(const std::shared_ptr<confirmed_change>& change);
+  [[nodiscard]] result<profile> authenticated(login_attempt& attempt);
+  void open(profile owner, const caller& who, std::optional<factor_proof> proof,
+            reply<token_grant> answer);
   [[nodiscard]] result<profile> owner_of(const refresh_token& presented) const;
   [[nodiscard]] result<token_grant> grant_for(profile owner, const refresh_token& token) const;
 

@@ -36,6 +36,7 @@ struct gateway_services {
   const std::atomic<bool>& is_stopping;  ///< Then every call is answered with refused_stopping().
   notify::notifier* notifier = nullptr;  ///< For the gateways of channels and notifications.
   const node_hooks* hooks = nullptr;     ///< For previews and for the vantage gateway.
+  std::string_view local_token = {};     ///< As in local_access; empty: none counts.
 };
 
 /// Answers with what `read()` gives, or why it had no turn.

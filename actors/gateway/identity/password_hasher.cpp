@@ -37,12 +37,6 @@ std::string base64(const std::string& bytes) {
   return text;
 }
 
-std::string random_bytes(size_t count, random_source& random) {
-  std::string bytes(count, '\0');
-  random.fill({reinterpret_cast<uint8_t*>(bytes.data()), bytes.size()});
-  return bytes;
-}
-
 }  // namespace
 
 result<std::string> hash_password(std::string_view password) {

@@ -6,6 +6,7 @@
 #include "actors/gateway/identity/access_token.hpp"
 #include "actors/gateway/identity/api_key_token.hpp"
 #include "cluster/control/control_plane.hpp"
+#include "cluster/identity/local_access.hpp"
 #include "cluster/identity/secret_comparison.hpp"
 #include "storage/store/accounts/account_store.hpp"
 #include "storage/store/accounts/api_key_store.hpp"
@@ -69,6 +70,7 @@ token_identifier::statistics token_identifier::counters() const {
 
 result<token_identifier::finding> token_identifier::look_up(std::string_view token,
                                                             timestamp now) const {
+  if (token.starts_with(cluster::local_access::token_prefix)) return of_local_token(token);
   return token.starts_with(api_key_token::prefix) ? of_api_key(token, now)
                                                   : of_access_token(token, now);
 }
@@ -93,6 +95,17 @@ result<token_identifier::finding> token_identifier::of_access_token(std::string_
   if (!who) return who.failure();
   who->session = claims->session;
   return finding{*std::move(who), expires_at};
+}
+
+result<token_identifier::finding> token_identifier::of_local_token(std::string_view token) const {
+  if (!is_same_secret(token, services_.local_token))
+    return invalid_token("the token is of another node, or of an earlier start");
+  const auto state = services_.control.view();
+  const auto first = first_administrator(state);
+  auto who = first ? caller_of(state, first->id) : first.failure();
+  if (!who) return who.failure();
+  who->is_local = true;
+  return finding{*std::move(who), timestamp::max()};
 }
 
 result<token_identifier::finding> token_identifier::of_api_key(std::string_view token,

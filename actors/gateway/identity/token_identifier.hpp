@@ -34,6 +34,7 @@ class token_identifier {
   };
   [[nodiscard]] result<finding> look_up(std::string_view token, timestamp now) const;
   [[nodiscard]] result<finding> of_access_token(std::string_view token, timestamp now) const;
+  [[nodiscard]] result<finding> of_local_token(std::string_view token) const;
   [[nodiscard]] result<finding> of_api_key(std::string_view token, timestamp now) const;
 
   const gateway_services services_;

@@ -207,6 +207,8 @@ void add_restore(CLI::App& backup, const choose_verb& choose) {
   verb->add_option("--key", wanted->key_file, "The old cluster's cluster.key")
       ->type_name("FILE")
       ->required();
+  verb->add_flag("--new-key", wanted->wants_new_key,
+                 "Give the new cluster another cluster.key; addresses for pushes change with it");
   verb->add_option("--base", wanted->bases, "A backup that FILE builds on; once for each")
       ->type_name("FILE")
       ->expected(1)

@@ -83,6 +83,62 @@ result<void> show_health(context& with, milliseconds patience) {
   return print_answer(with, *answer, render_health);
 }
 
+/// Each member has a turn by the clock, so that no two begin at once, whatever asks them. The rest
+/// of a turn is for the others to notice that it is gone, and for clocks that differ.
+constexpr std::chrono::seconds restart_turn{12};
+constexpr std::chrono::seconds restart_window{3};
+
+/// Whether the answering node may stop now.
+result<bool> is_its_turn(context& with) {
+  const auto read = [&](const char* path) {
+    const auto answer = with.api.call("GET", path);
+    return answer ? parse_answer(*answer) : answer.failure();
+  };
+  const auto status = read("/api/cluster/status");
+  const auto members = status ? read("/api/cluster/members") : status;
+  if (!members) return members.failure();
+  const auto all = objects_of(*members, "members");
+  if (all.size() < 2) return true;
+  const auto own = text_of(object_of(*status, "cluster"), "node");
+  const auto place =
+      std::ranges::count_if(all, [&](auto* one) { return text_of(*one, "id") < own; });
+  if (!says_healthy(with.api.call("GET", "/api/cluster/health"))) return false;
+  const auto since_turn = (with.time.now().time_since_epoch() - place * restart_turn) %
+                          (std::ssize(all) * restart_turn);
+  return since_turn < restart_window;
+}
+
+result<void> await_turn(context& with, milliseconds patience) {
+  with.doing = "wait for a moment to restart";
+  for (const auto until = with.time.steady_now() + patience;; with.io.pause(look_again_after)) {
+    const auto may = is_its_turn(with);
+    if (!may) return may.failure();
+    if (*may)
+      return print_answer(with, R"({"is_ready":true})",
+                          [](const auto&) { return "restart it now\n"; });
+    if (with.time.steady_now() >= until) break;
+  }
+  return error(errc::failed_precondition, "not_now",
+               "the cluster was not healthy in this node's turn")
+      .hinting("statushivectl cluster health");
+}
+
+void add_ready_to_restart(CLI::App& to, const choose_verb& choose) {
+  auto* ready = add_verb(
+      to, "ready-to-restart", "Wait until the cluster can spare the node that answers",
+      "That is when all is well and no other node gets the same answer: they take turns by the "
+      "clock.\n\n" +
+          examples_text(
+              {"statushivectl cluster ready-to-restart --local && systemctl restart statushive"}));
+  const auto wait = std::make_shared<std::string>();
+  expect_duration(*ready->add_option("--wait", *wait, "At most; default 5m"));
+  ready->callback([choose, wait] {
+    choose([wait](context& with) {
+      return await_turn(with, given_duration(*wait).value_or(std::chrono::minutes(5)));
+    });
+  });
+}
+
 void add_health(CLI::App& to, const choose_verb& choose) {
   auto* health = add_verb(to, "health", "Say whether all is well, and if not, what to do",
                           "Ends with 5 when the cluster is not healthy.\n\n" +
@@ -105,6 +161,7 @@ void add_cluster(CLI::App& to, const choose_verb& choose) {
   add_verb(*cluster, "status", "Show who leads, and how far the log is committed and applied")
       ->callback([choose] { choose(show_status); });
   add_health(*cluster, choose);
+  add_ready_to_restart(*cluster, choose);
 }
 
 }  // namespace statushive::ctl

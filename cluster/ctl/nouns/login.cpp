@@ -14,15 +14,30 @@
 namespace statushive::ctl {
 namespace {
 
-result<void> log_in(context& with, const std::string& email) {
-  with.doing = "log in at " + with.api.server();
-  if (auto sound = validate_email(email); !sound) return sound;
+struct login_arguments {
+  std::string email;
+  std::string otp;
+};
+
+result<std::string> grant_for(context& with, const login_arguments& given) {
+  const auto& email = given.email;
+  if (email.empty() && with.api.is_local()) return with.api.log_in_locally();
+  if (auto sound = validate_email(email); !sound) return sound.failure();
   const auto from = with.io.is_interactive ? password_source::terminal : password_source::input;
   const auto password = ask_password(with, from, "password of " + email);
   if (!password) {
     return error(password.failure()).hinting("statushivectl login --email " + email + " < FILE");
   }
-  const auto answer = with.api.log_in(email, *password);
+  auto answer = with.api.log_in(email, *password, given.otp);
+  if (answer || answer.failure().reason() != "otp_required" || !with.io.is_interactive)
+    return answer;
+  const auto code = ask_password(with, from, "code of the second factor");
+  return code ? with.api.log_in(email, *password, *code) : code;
+}
+
+result<void> log_in(context& with, const login_arguments& given) {
+  with.doing = "log in at " + with.api.server();
+  const auto answer = grant_for(with, given);
   if (!answer) return answer.failure();
   const auto grant = parse_answer(*answer);
   if (!grant) return grant.failure();
@@ -63,11 +78,17 @@ void add_login(CLI::App& to, const choose_verb& choose) {
                "token in\n~/.config/statushive, which counts at every node of the cluster. With -o "
                "json it prints the\nuser and the server, without tokens.\n\n" +
                    examples_text({"statushivectl login --email ada@example.com",
-                                  "statushivectl login --email ada@example.com < password-file"}));
-  const auto email = std::make_shared<std::string>();
-  login->add_option("--email", *email, "Who logs in")->required()->type_name("ADDRESS");
-  login->callback(
-      [choose, email] { choose([email](context& with) { return log_in(with, *email); }); });
+                                  "statushivectl login --email ada@example.com < password-file",
+                                  "sudo statushivectl login --local"}));
+  const auto given = std::make_shared<login_arguments>();
+  login->add_option("--email", given->email, "Who logs in; required without --local")
+      ->type_name("ADDRESS");
+  login->add_option("--otp", given->otp, "Of a second factor; a terminal asks for it")
+      ->type_name("CODE");
+  login->callback([&to, login, choose, given] {
+    if (login->count("--email") + to.count("--local") == 0) throw CLI::RequiredError("--email");
+    choose([given](context& with) { return log_in(with, *given); });
+  });
 }
 
 void add_logout(CLI::App& to, const choose_verb& choose) {

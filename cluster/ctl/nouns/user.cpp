@@ -242,6 +242,20 @@ void add_update(CLI::App& to, const choose_verb& choose) {
   });
 }
 
+void add_reset_password(CLI::App& to, const choose_verb& choose) {
+  auto* reset = add_verb(
+      to, "reset-password", "Give a user a new password, and take their second factor away",
+      "Ends the user's logins. With --local it needs no login of one's own.\n\n" +
+          examples_text({"sudo statushivectl user reset-password ada@example.com --local"}));
+  const auto id = add_id(*reset, "Which user");
+  const auto wanted = std::make_shared<user_arguments>();
+  wanted->asks_password = true;
+  reset->add_flag("--password-stdin", wanted->reads_password, "Read it from a line of stdin");
+  reset->callback([choose, id, wanted] {
+    choose([id, wanted](context& with) { return update_user(with, *id, *wanted); });
+  });
+}
+
 void add_delete(CLI::App& to, const choose_verb& choose) {
   auto* remove = add_verb(
       to, "delete", "Delete a user",
@@ -287,6 +301,7 @@ void add_user(CLI::App& to, const choose_verb& choose) {
   add_update(*user, choose);
   add_delete(*user, choose);
   add_password(*user, choose);
+  add_reset_password(*user, choose);
 }
 
 }  // namespace statushive::ctl

@@ -24,8 +24,21 @@ async function take(response: Response): Promise<void> {
   hasEnded.value = false;
 }
 
+export interface SignIn {
+  email: string;
+  password: string;
+  otp?: string;
+  stay: boolean;
+  code?: string;
+}
+
+/** The identity provider's name, where there is one. */
+export const {provider} = document.documentElement.dataset;
+export const wayToProvider = (): string =>
+  `${root}${route}provider?${new URLSearchParams({next: location.pathname.slice(root.length)})}`;
+
 /** With the `code` of the first start's link, address and password become the administrator's. */
-export async function signIn(body: {email: string; password: string; stay: boolean; code?: string}): Promise<void> {
+export async function signIn(body: SignIn): Promise<void> {
   await take(await exchange('post', route, {body}));
 }
 

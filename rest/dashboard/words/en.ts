@@ -370,6 +370,16 @@ export const words = {
   othersEnded: 'Your other sessions have ended.',
   changePassword: 'Change password',
   passwordChanged: 'The password is changed, and your other sessions have ended.',
+  factorIsOn: 'Signing in takes your password and a code from your app.',
+  factorIsOff: 'With one, your password alone lets nobody in. It takes an authenticator app.',
+  turnOn: 'Turn on',
+  turnOff: 'Turn off',
+  scanThis: 'Scan this with your authenticator app, or type the key below it.',
+  qrCode: 'QR code for the app',
+  otpOfApp: 'The six digits that the app shows now.',
+  otpOrRecovery: 'From your authenticator app, or one of your recovery codes.',
+  recoveryCodes: 'Recovery codes',
+  keepRecoveryCodes: 'Each signs you in once without the app. Keep them apart from it: they are shown only now.',
   inThisBrowser: 'In this browser',
   density: 'Rows',
   singleKeys: 'Shortcuts of one key',
@@ -394,6 +404,11 @@ export const words = {
   // Signing in
   signIn: 'Sign in',
   stay: 'Stay signed in for 30 days',
+  signInWith: (provider: string): string => `Sign in with ${provider}`,
+  providerRefusals: {
+    '#not_admitted': 'Your identity provider does not let you in here. Ask an administrator.',
+    '#provider_failed': 'Signing in through the identity provider failed. The node’s log says why.',
+  },
   justInstalled:
     'Just installed? Open the link that the node printed at its first start, or sign in as `admin@localhost` with what is in `admin-password` in its data directory.',
   sessionEnded: 'Your session has ended',

@@ -364,6 +364,17 @@ export const words: Words = {
   othersEnded: 'Vos autres sessions sont fermées.',
   changePassword: 'Changer le mot de passe',
   passwordChanged: 'Le mot de passe est changé et vos autres sessions sont fermées.',
+  factorIsOn: 'La connexion demande votre mot de passe et un code de votre application.',
+  factorIsOff: 'Avec lui, votre mot de passe ne suffit plus. Il faut une application d’authentification.',
+  turnOn: 'Activer',
+  turnOff: 'Désactiver',
+  scanThis: 'Scannez ceci avec votre application d’authentification, ou saisissez la clé en dessous.',
+  qrCode: 'Code QR pour l’application',
+  otpOfApp: 'Les six chiffres que l’application affiche.',
+  otpOrRecovery: 'Celui de votre application d’authentification, ou un code de secours.',
+  recoveryCodes: 'Codes de secours',
+  keepRecoveryCodes:
+    'Chacun vous connecte une fois sans l’application. Gardez-les à part : ils ne sont affichés qu’une fois.',
   inThisBrowser: 'Dans ce navigateur',
   density: 'Lignes',
   singleKeys: 'Raccourcis à une touche',
@@ -389,6 +400,11 @@ export const words: Words = {
   // Signing in
   signIn: 'Se connecter',
   stay: 'Rester connecté pendant 30 jours',
+  signInWith: (provider) => `Se connecter avec ${provider}`,
+  providerRefusals: {
+    '#not_admitted': 'Votre fournisseur d’identité ne vous donne pas accès. Adressez-vous à un administrateur.',
+    '#provider_failed': 'La connexion par le fournisseur d’identité a échoué. Le journal du nœud en donne la raison.',
+  },
   justInstalled:
     'Nouvelle installation ? Ouvrez le lien affiché par le nœud à son premier démarrage, ou utilisez `admin@localhost` et le contenu de `admin-password`, dans son dossier de données.',
   sessionEnded: 'Votre session a pris fin',

@@ -30,6 +30,8 @@ constexpr auto texts = std::to_array<translation>({
     {"The body has a field that does not exist.", "Le corps contient un champ qui n'existe pas."},
     {"The query has a parameter that does not exist.",
      "L'URL contient un paramètre qui n'existe pas."},
+    {"The password is right, and the user has a second factor.",
+     "Le mot de passe est le bon, et l'utilisateur a un second facteur."},
     {"The current password is not the right one.", "Le mot de passe actuel n'est pas le bon."},
     {"The header `apikey` does not hold the cluster's anon key.",
      "L'en-tête `apikey` ne contient pas la clé anonyme du cluster."},

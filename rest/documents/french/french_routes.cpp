@@ -60,6 +60,10 @@ constexpr auto texts = std::to_array<translation>({
 
     {"Lists the users of all accounts, by e-mail address.",
      "Énumère les utilisateurs de tous les comptes, par adresse e-mail."},
+    {"Makes up a secret for a second factor (TOTP).",
+     "Propose un secret pour un second facteur (TOTP)."},
+    {"Sets or ends one's second factor, and ends one's other sessions.",
+     "Définit ou retire son second facteur, et met fin à ses autres sessions."},
     {"Creates a user, with a new account or in one that is there.",
      "Crée un utilisateur, avec un nouveau compte ou dans un compte existant."},
     {"Shows a user.", "Affiche un utilisateur."},

@@ -86,6 +86,13 @@ void answer::send(int status, std::string body) const {
 }
 
 void answer::send(int status, std::string body, const shown_resource& of) const {
+  if (from_->is_paged && body.size() > page_bytes_max) {
+    return fail(error(errc::invalid_argument, "invalid_parameter",
+                      "limit makes a page of " + std::to_string(body.size()) + " bytes, at most " +
+                          std::to_string(page_bytes_max) + " are allowed")
+                    .at("limit")
+                    .hinting("ask for fewer at a time"));
+  }
   auto response = json_response(status, std::move(body));
   if (of.revision != 0) response.headers.emplace_back("ETag", entity_tag(of.revision));
   if (!of.location.empty()) response.headers.emplace_back("Location", of.location);

@@ -44,6 +44,7 @@ class answer {
     std::function<uint64_t()> applied_index;
     /// Pages of every origin may read what it answers: nothing in it is for one visitor only.
     bool is_for_all_origins = false;
+    bool is_paged = false;  ///< By a parameter `limit`.
   };
 
   answer(http::responder to, std::shared_ptr<const origin> from, std::string request_id)
@@ -65,6 +66,8 @@ class answer {
   void follow(http::response head, std::shared_ptr<live_source> texts) const;
 
   static constexpr std::chrono::seconds part_timeout{30};
+  /// A larger page of a list is refused: cut short, it would look like the last one.
+  static constexpr size_t page_bytes_max = 16 << 20;
 
   /// For a gateway: sends what `render(value)` makes of the value, or the error.
   template <class T, class Render>

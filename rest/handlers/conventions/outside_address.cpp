@@ -62,7 +62,7 @@ std::string outside_address::host_of(const http::request& request) const {
 
 bool is_secure(const http::request& request) {
   const auto* scheme = request.header("x-forwarded-proto");
-  return scheme != nullptr && *scheme == "https";
+  return request.is_encrypted || (scheme != nullptr && *scheme == "https");
 }
 
 }  // namespace statushive::rest

@@ -35,9 +35,11 @@ struct served_route : answer::origin {
         counts_address(declared.about.pattern.starts_with("/auth/") &&
                        declared.about.method != http::method::get),
         is_for_programs(
-            declared.about.pattern.starts_with("/auth/") ||
+            (declared.about.pattern.starts_with("/auth/") &&
+             !(declared.about.is_for_visitors && declared.about.method == http::method::get)) ||
             (declared.about.pattern.starts_with("/api/") && !declared.about.is_for_visitors)) {
     is_page = declared.about.answer.content_type.starts_with("text/html");
+    is_paged = std::ranges::count(declared.about.query, "limit", &field::name) > 0;
     is_for_all_origins = declared.about.method == http::method::get &&
                          (declared.about.is_for_visitors || declared.about.group == "Documents");
     route = std::string(http::name_of(declared.about.method)) + ' ' + declared.about.pattern;
@@ -80,6 +82,11 @@ result<caller> admit_caller(const served_route& route, const http::request& requ
     }
   }
   return who;
+}
+
+bool is_local_caller(const edge& shared, const http::request& request) {
+  const auto who = identify(shared.sessions, request);
+  return who && who->is_local;
 }
 
 /// Whether that part of a path can name something.
@@ -137,7 +144,8 @@ result<api_request> checked_request(const served_route& route, const http::reque
   const auto& about = route.declared.about;
   if (route.is_for_programs) {
     const auto admitted = check_apikey(shared.settings.current().get(), request);
-    if (!admitted) return admitted.failure();
+    // Whoever forgot the anon key looks it up with `statushivectl --local`.
+    if (!admitted && !is_local_caller(shared, request)) return admitted.failure();
   }
   auto address = source_address(request, shared.trusted_proxies);
   if (auto admitted = admit_address(route, address, to); !admitted) return admitted.failure();

@@ -2,20 +2,16 @@
 
 #include "proto/fields/answer_field.hpp"
 #include "rest/handlers/conventions/error_response.hpp"
-#include "rest/handlers/conventions/preferences.hpp"
 #include "rest/handlers/conventions/route_parts.hpp"
+#include "rest/handlers/dashboard/session_cookie.hpp"
+#include "rest/json/session_fields.hpp"
 #include "rest/json/user_fields.hpp"
 
 namespace statushive::rest {
 namespace {
 
-constexpr std::string_view cookie_name = "statushive_session";
-constexpr char session_path[] = "/auth/v1/session";
-
-struct sign_in {
-  std::string email;
-  std::string password;
-  std::string code;  ///< With it, the two others are what the user has from now on.
+struct sign_in : password_credentials {
+  std::string code;  ///< With it, address and password are what the user has from now on.
   bool stays = false;
 };
 
@@ -37,6 +33,8 @@ const resource<nothing, sign_in>& sign_in_resource() {
         .meaning = {"Their password."}},
        nullptr,
        [](sign_in& into, const json_value& value) { into.password = *value.text(); }},
+      {otp_field, nullptr,
+       [](sign_in& into, const json_value& value) { into.otp = *value.text(); }},
       {{.name = "code",
         .use = field_use::optional,
         .is_secret = true,
@@ -86,26 +84,8 @@ result<void> require_own_page(const http::request& request, const outside_addres
           "a proxy must pass on Host, or the node needs --public-url; programs use /auth/v1/token");
 }
 
-/// A cookie without Path gets the request's up to its last slash (RFC 6265, 5.1.4). So who asks
-/// with a slash at the end gets the right one below any prefix that a proxy takes away.
-std::string cookie_attributes(const http::request& request) {
-  std::string attributes = "; HttpOnly; SameSite=Strict";
-  if (!request.path.ends_with('/')) attributes.append("; Path=").append(session_path);
-  const auto* origin = request.header("origin");
-  if (is_secure(request) || (origin != nullptr && origin->starts_with("https:")))
-    attributes += "; Secure";
-  return attributes;
-}
-
-http::response with_cookie(http::response made, const std::string& rest) {
-  made.headers.emplace_back("Set-Cookie", std::string(cookie_name) + '=' + rest);
-  return made;
-}
-
 result<token_grant> resumed(const session_gateway& sessions, const http::request& request) {
-  for (const auto& [name, value] : cookies(request)) {
-    if (name == cookie_name) return sessions.resume(value);
-  }
+  if (const auto token = login_cookie.in(request); !token.empty()) return sessions.resume(token);
   return error(errc::invalid_argument, "invalid_grant", "nobody is signed in");
 }
 
@@ -116,17 +96,17 @@ struct session_parts {
 
 void begin(const session_parts& with, const api_request& request, const answer& to) {
   const auto given = sign_in_resource().take(request.body);
-  auto attributes = cookie_attributes(request.http);
+  auto attributes = login_cookie.attributes(request.http);
   if (given.stays)
     attributes += "; Max-Age=" +
                   std::to_string(std::chrono::seconds(session_gateway::refresh_token_life).count());
   const auto granted = [to, attributes](const result<token_grant>& grant) {
     if (!grant) return to.fail(grant.failure());
-    to.send(with_cookie(json_response(200, render(access_resource(), *grant)),
-                        grant->refresh_token + attributes));
+    to.send(login_cookie.set(json_response(200, render(access_resource(), *grant)),
+                             grant->refresh_token + attributes));
   };
   const auto log_in = [with, given, granted, from = request.who.source_address] {
-    with.sessions.log_in(given.email, given.password, from, granted);
+    with.sessions.log_in(given, from, granted);
   };
   if (given.code.empty()) return log_in();
   auto who = with.sessions.invited(given.code);
@@ -143,10 +123,11 @@ void renew(const session_parts& with, const api_request& request, const answer& 
 }
 
 void end(const session_parts& with, const api_request& request, const answer& to) {
-  const auto ended = [to, attributes = cookie_attributes(request.http)](const result<void>& done) {
+  const auto ended = [to, attributes =
+                              login_cookie.attributes(request.http)](const result<void>& done) {
     if (!done && done.failure().reason() != "invalid_grant") return to.fail(done.failure());
-    to.send(with_cookie({.status = 204, .content_type = {}, .body = {}, .headers = {}},
-                        attributes + "; Max-Age=0"));
+    to.send(login_cookie.set({.status = 204, .content_type = {}, .body = {}, .headers = {}},
+                             attributes + "; Max-Age=0"));
   };
   const auto grant = resumed(with.sessions, request.http);
   auto who = grant ? with.sessions.identify(grant->access_token) : grant.failure();
@@ -167,8 +148,8 @@ std::vector<api_route> browser_session_routes(session_gateway& sessions, user_ga
                       .group = "Dashboard",
                       .summary = summary,
                       .is_for_visitors = true,
-                      .errors = {"invalid_grant", "too_many_attempts", "no_memory", "email_taken",
-                                 "if_match_failed"}},
+                      .errors = {"invalid_grant", "otp_required", "too_many_attempts", "no_memory",
+                                 "email_taken", "if_match_failed"}},
                      [with = session_parts{sessions, users}, outside, handle](
                          const api_request& request, const answer& to) {
                        const auto own = require_own_page(request.http, outside);

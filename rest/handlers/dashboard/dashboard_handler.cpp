@@ -60,6 +60,7 @@ http::response document(const dashboard_parts& with, const http::request& reques
   auto html = http::gunzip(file.gzip, file.plain_bytes);
   const auto settings = with.settings.current();
   boost::replace_all(html, "{{app}}", link_from(request.path, "app"));
+  boost::replace_all(html, "{{provider}}", escaped(with.provider));
   boost::replace_all(html, "{{apikey}}",
                      settings && settings->require_apikey ? escaped(settings->anon_key) : "");
   auto made = revalidated(request, file.media_type, std::move(html));

@@ -17,6 +17,7 @@ struct dashboard_parts {
   const public_page_gateway& pages;
   const settings_gateway& settings;
   outside_address outside;
+  std::string provider;  ///< The identity provider's name; empty without one.
 };
 
 /// Adds its screens, files and the forms of the other routes, and takes `/` for browsers. On the

@@ -24,6 +24,7 @@ constexpr auto codes = std::to_array<error_code>({
     {"missing_field", 400, "A field that a creation needs is not in the body."},
     {"missing_parameter", 400, "A parameter that the route needs is not in the query."},
     {"no_session", 400, "There is no session that could end: not every token is of one."},
+    {"otp_required", 400, "The password is right, and the user has a second factor."},
     {"read_only_field", 400, "The body sets a field that cannot be set."},
     {"unknown_field", 400, "The body has a field that does not exist."},
     {"unknown_parameter", 400, "The query has a parameter that does not exist."},

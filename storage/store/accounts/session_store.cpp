@@ -1,5 +1,6 @@
 #include "storage/store/accounts/session_store.hpp"
 
+#include <algorithm>
 #include <cstdint>
 #include <vector>
 
@@ -70,6 +71,19 @@ result<void> validate(const session& value, timestamp now) {
   return {};
 }
 
+/// Decided here, so that two logins at two nodes cannot both use one code. The user's revision
+/// stays: nothing that is shown of them changes.
+result<void> use_up(const factor_proof& proof, const user& owner, table_writer& rows) {
+  auto after = owner;
+  auto& factor = after.second_factor;
+  if (!factor || (proof.step <= factor->last_step &&
+                  std::erase(factor->recovery_hashes, proof.recovery_hash) == 0)) {
+    return error(errc::invalid_argument, "invalid_grant", "the code was used already");
+  }
+  factor->last_step = std::max(factor->last_step, proof.step);
+  return replace_user(rows, owner, after);
+}
+
 }  // namespace
 
 result<std::optional<session>> find_session(const table_reader& rows, const session_id& id) {
@@ -107,6 +121,9 @@ command_result apply(const open_session& body, apply_context& context) {
                  "the session " + opened.id.str() + " exists");
   }
 
+  if (body.proof) {
+    if (auto used = use_up(*body.proof, *owner, rows); !used) return used.failure();
+  }
   if (auto ended = end_oldest_sessions(rows, opened.user); !ended) return ended.failure();
   auto encoded = encode(opened);
   rows.put(table::sessions, opened.id.raw(), encoded);

@@ -94,12 +94,24 @@ result<std::optional<user>> find_user_by_email(const table_reader& rows, std::st
   return find_user(rows, *id);
 }
 
+result<user> first_administrator(const table_reader& rows) {
+  std::optional<user> found;
+  const auto visited = visit_decoded(rows, table::users, decode<user>, [&](user&& one) {
+    if (one.role == role::admin) found = std::move(one);
+    return !found;
+  });
+  if (!visited) return visited.failure();
+  if (!found) return corrupt("users, of whom none is an administrator");
+  return *std::move(found);
+}
+
 result<std::vector<user_id>> user_ids_of(const table_reader& rows, const account_id& account) {
   return ids_under<user_id>(rows, table::users_by_account, account.raw());
 }
 
 profile shown_as(user value, plan of_account) {
   value.password_hash.clear();
+  if (value.second_factor) value.second_factor.emplace();
   return {std::move(value), of_account};
 }
 

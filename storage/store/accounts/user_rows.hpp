@@ -19,11 +19,13 @@ namespace statushive::storage {
 /// `email` in its normalised form.
 [[nodiscard]] result<std::optional<user>> find_user_by_email(const table_reader& rows,
                                                              std::string_view email);
+/// The oldest one.
+[[nodiscard]] result<user> first_administrator(const table_reader& rows);
 /// At most users_per_account_max.
 [[nodiscard]] result<std::vector<user_id>> user_ids_of(const table_reader& rows,
                                                        const account_id& account);
 
-/// As it may leave the replicated state: with the account's plan, without the password's hash.
+/// As it may leave the replicated state: with the account's plan, without any secret.
 [[nodiscard]] profile shown_as(user value, plan of_account);
 [[nodiscard]] result<std::optional<profile>> find_profile(const table_reader& rows,
                                                           const user_id& id);

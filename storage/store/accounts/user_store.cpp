@@ -80,7 +80,10 @@ result<void> validate_creation(const create_user& body, const table_reader& rows
 user patched(user value, const user_patch& patch) {
   if (patch.email) value.email = *patch.email;
   if (patch.role) value.role = *patch.role;
-  if (patch.password_hash) value.password_hash = *patch.password_hash;
+  if (patch.password_hash) {
+    value.password_hash = *patch.password_hash;
+    value.second_factor.reset();
+  }
   return value;
 }
 
@@ -123,6 +126,31 @@ result<void> close_account(const account_id& id, apply_context& context) {
 
 void record(const user& value, std::string before, std::string after, apply_context& context) {
   context.record({"user", value.id.str(), value.account, std::move(before), std::move(after)});
+}
+
+template <class Change>
+command_result change_own_login(const user_id& whose, const session_id& kept,
+                                apply_context& context, Change change) {
+  auto& rows = context.rows;
+  const auto current = existing_user(rows, whose);
+  if (!current) return current.failure();
+  if (auto allowed = context.require_logged_in_self(current->id); !allowed) {
+    return allowed.failure();
+  }
+  if (auto same = context.require_revision(current->revision); !same) return same.failure();
+  auto changed = *current;
+  change(changed);
+  if (changed.password_hash.empty()) return invalid_field("password", "is missing");
+  const auto owner = account_of(rows, *current);
+  if (!owner) return owner.failure();
+
+  changed.updated_at = context.now();
+  changed.revision = context.revision();
+  if (auto replaced = replace_user(rows, *current, changed); !replaced) return replaced.failure();
+  if (auto ended = end_sessions_of(rows, changed.id, kept); !ended) return ended.failure();
+  auto shown = encode(shown_as(changed, owner->plan));
+  record(changed, encode(shown_as(*current, owner->plan)), shown, context);
+  return shown;
 }
 
 }  // namespace
@@ -198,28 +226,13 @@ command_result apply(const delete_user& body, apply_context& context) {
 }
 
 command_result apply(const change_password& body, apply_context& context) {
-  auto& rows = context.rows;
-  const auto current = existing_user(rows, body.user);
-  if (!current) return current.failure();
-  if (auto allowed = context.require_logged_in_self(current->id); !allowed) {
-    return allowed.failure();
-  }
-  if (auto same = context.require_revision(current->revision); !same) return same.failure();
-  if (body.password_hash.empty()) return invalid_field("password", "is missing");
-  const auto owner = account_of(rows, *current);
-  if (!owner) return owner.failure();
+  return change_own_login(body.user, body.kept_session, context,
+                          [&](user& own) { own.password_hash = body.password_hash; });
+}
 
-  auto changed = *current;
-  changed.password_hash = body.password_hash;
-  changed.updated_at = context.now();
-  changed.revision = context.revision();
-  if (auto replaced = replace_user(rows, *current, changed); !replaced) return replaced.failure();
-  if (auto ended = end_sessions_of(rows, changed.id, body.kept_session); !ended) {
-    return ended.failure();
-  }
-  auto shown = encode(shown_as(changed, owner->plan));
-  record(changed, encode(shown_as(*current, owner->plan)), shown, context);
-  return shown;
+command_result apply(const set_second_factor& body, apply_context& context) {
+  return change_own_login(body.user, body.kept_session, context,
+                          [&](user& own) { own.second_factor = body.factor; });
 }
 
 }  // namespace statushive::storage

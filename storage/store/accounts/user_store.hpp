@@ -31,5 +31,7 @@ namespace statushive::storage {
 /// permission_denied `not_owner`; aborted `if_match_failed`, so that a check of the old password
 /// cannot be overtaken by another change of it.
 [[nodiscard]] command_result apply(const change_password& body, apply_context& context);
+/// Likewise.
+[[nodiscard]] command_result apply(const set_second_factor& body, apply_context& context);
 
 }  // namespace statushive::storage

@@ -1,5 +1,5 @@
 // Real nodes. STATUSHIVE_BIN_DIR says where statushived is.
-import {spawn} from 'node:child_process';
+import {execFile, spawn} from 'node:child_process';
 import net from 'node:net';
 import path from 'node:path';
 
@@ -16,14 +16,24 @@ export function freePort() {
   });
 }
 
+/// statushivectl on the machine of that node.
+export function ctl(node, words, input = '') {
+  const env = {...process.env, STATUSHIVE_DATA_DIR: node.data, XDG_CONFIG_HOME: `${node.data}-home`};
+  return new Promise((resolve) => {
+    execFile(path.join(process.env.STATUSHIVE_BIN_DIR ?? '.', 'statushivectl'), words, {env},
+             (failure, output, errors) => resolve({code: failure?.code ?? 0, output, errors})).stdin.on('error', () => {}).end(input);
+  });
+}
+
 export const running = new Set();
 
 /// A node with a data folder of its own. Its end is awaited and judged.
 export async function startNode(folder, name, options = [], environment = {}, cluster = null) {
-  const program = path.join(process.env.STATUSHIVE_BIN_DIR ?? '.', 'statushived');
+  const program = path.join(environment.STATUSHIVE_BIN_DIR ?? process.env.STATUSHIVE_BIN_DIR ?? '.', 'statushived');
+  const data = path.join(folder, name);
   cluster ??= `127.0.0.1:${await freePort()}`;
   const node = spawn(program,
-                     ['--data-dir', path.join(folder, name), '--http', '127.0.0.1:0',
+                     ['--data-dir', data, '--http', '127.0.0.1:0',
                       '--node-name', name, '--cluster', cluster, ...options],
                      {env: {...process.env, STATUSHIVE_ADMIN_EMAIL: email,
                             STATUSHIVE_ADMIN_PASSWORD: password, ...environment},
@@ -61,5 +71,5 @@ export async function startNode(folder, name, options = [], environment = {}, cl
   };
   const kill = () => node.kill('SIGKILL') && ended;
   const again = () => startNode(folder, name, options, environment, cluster);
-  return {name, pid: node.pid, base, cluster, stop, kill, again, ended, log: () => log};
+  return {name, data, pid: node.pid, base, cluster, stop, kill, again, ended, log: () => log};
 }

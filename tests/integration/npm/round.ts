@@ -53,6 +53,10 @@ async function sessions(context: Context) {
   expect(same.id === user.id, 'the user is another one for clients of Supabase', same);
   const {token_keys: keys} = await done(api.GET('/api/token-keys'));
   expect(keys.some((key) => renewed.access_token.startsWith(`${key}.`)), 'no key fits the token', keys);
+  const {secret} = await done(api.GET('/api/me/second-factor'));
+  expect(secret.length === 32, 'the secret has not 160 bits', secret);
+  const {recovery_codes: codes} = await done(api.POST('/api/me/second-factor', {body: {current_password: context.password}}));
+  expect(codes.length === 0, 'there are codes without a second factor', codes);
   const {changed} = await done(api.POST('/api/me/password', {
     body: {current_password: context.password, new_password: context.password},
   }));

@@ -95,11 +95,11 @@ void fake_history_gateway::export_heartbeats(const caller& asking, const monitor
   answer(std::shared_ptr<part_source>(parts));
 }
 
-void fake_session_gateway::log_in(const std::string& given_email, const std::string& given_password,
-                                  const std::string& source, reply<token_grant> answer) {
+void fake_session_gateway::log_in(const password_credentials& given, const std::string& source,
+                                  reply<token_grant> answer) {
   ++calls;
-  email = given_email;
-  password = given_password;
+  email = given.email;
+  password = given.password;
   source_address = source;
   answer(grant_answer);
 }

@@ -113,8 +113,16 @@ class fake_session_gateway final : public session_gateway {
   std::string refresh_token;
   std::string source_address;
 
-  void log_in(const std::string& given_email, const std::string& given_password,
-              const std::string& source, reply<token_grant> answer) override;
+  void log_in(const password_credentials& given, const std::string& source,
+              reply<token_grant> answer) override;
+  void log_in_locally(const caller&, reply<token_grant> answer) override { answer(grant_answer); }
+  [[nodiscard]] result<factor_offer> offer_factor(const caller&) const override {
+    return factor_offer{"GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ", "otpauth://totp/StatusHive"};
+  }
+  void set_factor(const caller&, const factor_change&,
+                  reply<std::vector<std::string>> answer) override {
+    answer(keys_answer);
+  }
   void refresh(const std::string& given_token, const std::string& source,
                reply<token_grant> answer) override;
   [[nodiscard]] result<token_grant> resume(std::string_view) const override { return grant_answer; }

@@ -130,6 +130,10 @@ BOOST_AUTO_TEST_CASE(a_merge_keeps_its_bytes) {
   expect_golden("incidents/merge_incidents", sample_merge(), decode_command);
 }
 
+BOOST_AUTO_TEST_CASE(a_second_factor_keeps_its_bytes) {
+  expect_golden("accounts/set_second_factor", sample_second_factor(), decode_command);
+}
+
 BOOST_AUTO_TEST_CASE(a_push_keeps_its_bytes) {
   expect_golden("checks/record_push", sample_push(), decode_command);
 }

@@ -88,9 +88,11 @@ BOOST_AUTO_TEST_CASE(every_option_takes_its_own_example_and_shows_it_again) {
   for (const auto& option : config_options()) {
     BOOST_TEST_CONTEXT(option.name) {
       node_config config;
+      config.oidc.issuer = "https://id.example.org";  // Without one its options are not shown.
       const std::vector<std::string> example{std::string(option.example)};
       BOOST_TEST(option.assign(config, example).has_value());
-      const bool is_secret = option.name == "join-token" || option.name == "watchdog-url";
+      const bool is_secret = option.name == "join-token" || option.name == "watchdog-url" ||
+                             option.name == "oidc-client-secret";
       BOOST_TEST((is_secret ? !option.values(config) : option.values(config) == example));
       BOOST_TEST(!option.meaning.empty());
       BOOST_TEST(!option.value_name.empty());

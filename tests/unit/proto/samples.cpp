@@ -472,6 +472,13 @@ command sample_push() {
       .front();
 }
 
+command sample_second_factor() {
+  return commands_of(
+             {set_second_factor{sample_id<user_id>(0x20), second_factor{"sealed", 7, {"a", "b"}},
+                                sample_id<session_id>(0x30)}})
+      .front();
+}
+
 command sample_merge() {
   return commands_of(
              {merge_incidents{sample_id<incident_id>(0xe1), {sample_id<incident_id>(0xe2)}}})

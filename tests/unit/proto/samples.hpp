@@ -63,4 +63,5 @@ template <class Id>
 [[nodiscard]] alert sample_alert();
 [[nodiscard]] command sample_merge();
 [[nodiscard]] command sample_push();
+[[nodiscard]] command sample_second_factor();
 }  // namespace statushive::tests

@@ -5,6 +5,7 @@
 
 #include <boost/test/unit_test.hpp>
 
+#include "rest/daemon/usage.hpp"
 #include "tests/support/temporary_directory.hpp"
 
 BOOST_AUTO_TEST_SUITE(options_test)

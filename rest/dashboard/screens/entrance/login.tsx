@@ -1,14 +1,17 @@
 import type {ComponentChildren, VNode} from 'preact';
-import {useState} from 'preact/hooks';
+import {useEffect, useState} from 'preact/hooks';
 
-import {signIn, user} from '../../api/session';
+import {asFailure} from '../../api/http';
+import {provider, resume, signIn, user, wayToProvider} from '../../api/session';
 import type {State} from '../../api/types';
 import {Comb} from '../../charts/comb';
 import {Form, Submit, useSubmission} from '../../forms/form';
+import {OtpField} from '../../forms/otp_field';
 import {Tick} from '../../parts/controls';
 import {Dialog} from '../../parts/dialog';
 import {Head} from '../../parts/layout';
 import {Brand} from '../../parts/marks';
+import {complain} from '../../parts/notices';
 import {Prose} from '../../parts/text';
 import {w} from '../../words/current';
 
@@ -29,7 +32,13 @@ export function Credentials({code, done}: {code?: string; done?: () => unknown})
   const [email, setEmail] = useState(user.value?.email ?? '');
   const [password, setPassword] = useState('');
   const [stay, setStay] = useState(true);
-  const submission = useSubmission(() => signIn({email, password, stay, code}).then(done));
+  const [otp, setOtp] = useState<string>();
+  const submission = useSubmission(() =>
+    signIn({email, password, otp, stay, code}).then(done, (thrown) => {
+      if (asFailure(thrown).code !== 'otp_required') throw thrown;
+      setOtp('');
+    }),
+  );
   return (
     <Form of={submission}>
       <label class="field">
@@ -56,6 +65,7 @@ export function Credentials({code, done}: {code?: string; done?: () => unknown})
         />
         {code && <small>{w.passwordRule}</small>}
       </label>
+      {otp !== undefined && <OtpField set={setOtp} help={w.otpOrRecovery} takesFocus />}
       {!code && (
         <Tick isOn={stay} set={setStay}>
           {w.stay}
@@ -66,10 +76,29 @@ export function Credentials({code, done}: {code?: string; done?: () => unknown})
   );
 }
 
+/** A dialog's page holds what was typed, so from there the way leads through another tab. */
+function Provider({target}: {target?: string}): VNode | null {
+  const refusals: Partial<Record<string, string>> = w.providerRefusals;
+  const refusal = refusals[location.hash];
+  return provider ? (
+    <>
+      {refusal && (
+        <p class="failed" role="alert">
+          {refusal}
+        </p>
+      )}
+      <a class="button" href={wayToProvider()} target={target}>
+        {w.signInWith(provider)}
+      </a>
+    </>
+  ) : null;
+}
+
 /** Stands in for whichever screen was asked for, so that a link leads there afterwards. */
 export const Login = (): VNode => (
   <Sheet>
     <Head title={w.signIn} />
+    <Provider />
     <Credentials />
     <p class="quiet small">
       <Prose of={w.justInstalled} />
@@ -77,11 +106,20 @@ export const Login = (): VNode => (
   </Sheet>
 );
 
-export const SessionEnded = (): VNode => (
-  <Dialog title={w.sessionEnded}>
-    <div class="stack">
-      <p class="quiet">{w.nothingIsLost}</p>
-      <Credentials />
-    </div>
-  </Dialog>
-);
+export function SessionEnded(): VNode {
+  useEffect(() => {
+    // The user may have signed in in another tab.
+    const look = (): void => void resume().catch(complain);
+    addEventListener('focus', look);
+    return (): void => removeEventListener('focus', look);
+  }, []);
+  return (
+    <Dialog title={w.sessionEnded}>
+      <div class="stack">
+        <p class="quiet">{w.nothingIsLost}</p>
+        <Provider target="_blank" />
+        <Credentials />
+      </div>
+    </Dialog>
+  );
+}

@@ -15,6 +15,7 @@ import {say} from '../../parts/notices';
 import {Text} from '../../parts/text';
 import {w, wordFor} from '../../words/current';
 import {count, day, lasting} from '../../words/format';
+import {SecondFactor} from './second_factor';
 
 function Preference<T extends string>({
   label,
@@ -77,14 +78,17 @@ export function Profile(): VNode {
           <RouteForm route="POST /api/me/password" verb={w.changePassword} done={() => say(w.passwordChanged)} />
         </Card>
       </div>
-      <Card title={w.inThisBrowser}>
-        <div class="stack">
-          <Preference label={w.fields.language} of={language} among={['en', 'fr']} then={() => location.reload()} />
-          <Preference label={w.fields.theme} of={theme} among={['auto', 'light', 'dark']} />
-          <Preference label={w.density} of={density} among={['roomy', 'dense']} />
-          <Preference label={w.singleKeys} of={singleKeys} among={['on', 'off']} />
-        </div>
-      </Card>
+      <div class="stack">
+        <Card title={w.inThisBrowser}>
+          <div class="stack">
+            <Preference label={w.fields.language} of={language} among={['en', 'fr']} then={() => location.reload()} />
+            <Preference label={w.fields.theme} of={theme} among={['auto', 'light', 'dark']} />
+            <Preference label={w.density} of={density} among={['roomy', 'dense']} />
+            <Preference label={w.singleKeys} of={singleKeys} among={['on', 'off']} />
+          </div>
+        </Card>
+        <SecondFactor />
+      </div>
     </div>
   );
 }

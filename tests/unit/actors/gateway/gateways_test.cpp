@@ -40,7 +40,7 @@ struct fixture : tests::gateway_fixture {
 
   token_grant log_in() {
     answers<token_grant> answer;
-    all.sessions().log_in(email, password, "192.0.2.7", answer.expect());
+    all.sessions().log_in({email, password}, "192.0.2.7", answer.expect());
     BOOST_REQUIRE(eventually(20s, [&] { return answer.count() == 1; }));
     return answer.at(0).value();
   }
@@ -117,7 +117,7 @@ BOOST_AUTO_TEST_CASE(the_counters_say_what_happened) {
   BOOST_TEST(all.sessions().identify(given.access_token).has_value());
   BOOST_TEST(all.sessions().identify(given.access_token).has_value());
   answers<token_grant> wrong;
-  all.sessions().log_in(email, "wrong", "192.0.2.7", wrong.expect());
+  all.sessions().log_in({email, "wrong"}, "192.0.2.7", wrong.expect());
   BOOST_REQUIRE(eventually(20s, [&] { return shown("statushive_passwords_checked_total") == 2; }));
   BOOST_TEST(shown("statushive_commands_total") == 1);
   BOOST_TEST(shown("statushive_queue_items", "commands") == 0);
@@ -157,7 +157,7 @@ BOOST_AUTO_TEST_CASE(a_tick_sweeps_what_a_move_left_and_not_after_stop) {
 BOOST_AUTO_TEST_CASE(stop_answers_what_waits_and_what_comes_later_and_may_come_twice) {
   std::vector<answers<token_grant>> waiting(5);
   for (auto& answer : waiting)
-    all.sessions().log_in(email, password, "192.0.2.7", answer.expect());
+    all.sessions().log_in({email, password}, "192.0.2.7", answer.expect());
   control.hold();
   all.stop();
   all.stop();

@@ -23,7 +23,7 @@ using tests::eventually;
 struct fixture : tests::gateway_fixture {
   answers<token_grant> log_in(const std::string& who, const std::string& secret) {
     answers<token_grant> answer;
-    gateway.log_in(who, secret, "192.0.2.7", answer.expect());
+    gateway.log_in({who, secret}, "192.0.2.7", answer.expect());
     return answer;
   }
   answers<token_grant> log_in_and_wait(const std::string& who, const std::string& secret) {

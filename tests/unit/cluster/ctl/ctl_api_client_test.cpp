@@ -62,11 +62,11 @@ BOOST_AUTO_TEST_SUITE_END()
 BOOST_FIXTURE_TEST_SUITE(ctl_refusals, ctl_token_fixture)
 
 BOOST_AUTO_TEST_CASE(a_rate_limit_says_when_to_try_again) {
-  http.answers.push_back(ctl::http_answer{
+  http.answers.push_back(fetch::http_answer{
       429, R"({"error":"too many requests","code":"rate_limited"})", std::chrono::seconds(250)});
   BOOST_TEST(run("monitor list") == 1);
   BOOST_TEST(err.str() == "error: list monitors: too many requests\nhint: try again in 4m10s\n");
-  http.answers.push_back(ctl::http_answer{
+  http.answers.push_back(fetch::http_answer{
       429, R"({"error":"no","code":"rate_limited","hint":"ask"})", std::chrono::seconds(250)});
   BOOST_TEST(run("monitor list") == 1);
   BOOST_TEST(err.str() == "error: list monitors: no\nhint: ask\n");

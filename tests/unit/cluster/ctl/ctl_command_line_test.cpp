@@ -48,7 +48,8 @@ BOOST_AUTO_TEST_CASE(a_wrong_line_is_a_usage_error_that_says_where) {
         "channel, rule, notification, "
         "status-page, "
         "user, "
-        "key, settings, event, audit, storage, compact, backup, doctor, completion\nhint: "
+        "key, settings, event, audit, storage, compact, backup, doctor, health, completion, "
+        "manual\nhint: "
         "statushivectl --help\n");
   check("node list",
         "error: statushivectl: 'node' is given where one of these is needed: "
@@ -56,7 +57,8 @@ BOOST_AUTO_TEST_CASE(a_wrong_line_is_a_usage_error_that_says_where) {
         "channel, rule, notification, "
         "status-page, "
         "user, "
-        "key, settings, event, audit, storage, compact, backup, doctor, completion\nhint: "
+        "key, settings, event, audit, storage, compact, backup, doctor, health, completion, "
+        "manual\nhint: "
         "statushivectl --help\n");
   check("monitor drop x",
         "error: statushivectl monitor: 'drop' is given where one of these is needed: "

@@ -66,16 +66,18 @@ bool contains(const words& all, const std::string& one) {
 BOOST_FIXTURE_TEST_SUITE(ctl_completion, fixture)
 
 BOOST_AUTO_TEST_CASE(nouns_and_verbs_are_completed) {
-  expect({""}, {"login",       "logout",    "token",
-                "cluster",     "member",    "shard",
-                "monitor",     "incident",  "incident-template",
-                "channel",     "rule",      "notification",
-                "status-page", "user",      "key",
-                "settings",    "event",     "audit",
-                "storage",     "compact",   "backup",
-                "doctor",      "completion"});
-  expect({"m"}, {"member", "monitor"});
-  expect({"user", ""}, {"list", "show", "create", "update", "delete", "password"});
+  expect({""}, {"login",       "logout",   "token",
+                "cluster",     "member",   "shard",
+                "monitor",     "incident", "incident-template",
+                "channel",     "rule",     "notification",
+                "status-page", "user",     "key",
+                "settings",    "event",    "audit",
+                "storage",     "compact",  "backup",
+                "doctor",      "health",   "completion",
+                "manual"});
+  expect({"m"}, {"member", "monitor", "manual"});
+  expect({"user", ""},
+         {"list", "show", "create", "update", "delete", "password", "reset-password"});
   expect({"user", "p"}, {"password"});
   expect({"nonsense", ""}, offered({""}));
   expect({"user", "create", ""}, {});
@@ -123,7 +125,7 @@ BOOST_AUTO_TEST_CASE(the_script_is_registered_and_needs_no_sane_environment) {
   BOOST_TEST(out.str() == script);
   BOOST_TEST(err.str() == "");
   BOOST_TEST(run("completion") == 2);
-  BOOST_TEST(run("completion fish") == 2);
+  BOOST_TEST(run("completion csh") == 2);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

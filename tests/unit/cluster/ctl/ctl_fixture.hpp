@@ -15,13 +15,13 @@
 namespace statushive::tests {
 
 /// Answers in turn with what the test put in, and keeps the requests.
-class scripted_http final : public ctl::http_client {
+class scripted_http final : public fetch::http_client {
  public:
-  result<ctl::http_answer> send(const ctl::http_request& request) override {
+  result<fetch::http_answer> send(const fetch::http_request& request) override {
     // What resolve_names asks for; lists that people see have other limits.
     if (request.url.find("?limit=100&offset=") != std::string::npos) {
       look_ups.push_back(request.url);
-      return ctl::http_answer{200, known};
+      return fetch::http_answer{200, known};
     }
     requests.push_back(request);
     if (on_request) on_request();
@@ -40,13 +40,13 @@ class scripted_http final : public ctl::http_client {
                       R"("incident_templates":[{"id":"t1"}],"api_keys":[{"id":"k1"}],)"
                       R"("users":[{"id":"u1"},{"id":"u2"}]})";
   std::vector<std::string> look_ups;
-  std::deque<result<ctl::http_answer>> answers;
-  std::vector<ctl::http_request> requests;
+  std::deque<result<fetch::http_answer>> answers;
+  std::vector<fetch::http_request> requests;
   std::function<void()> on_request;  ///< What happens elsewhere meanwhile.
 
  private:
   /// Gives the body in two pieces, as it may come.
-  static result<ctl::http_answer> sunk(const ctl::body_sink& sink, ctl::http_answer answer) {
+  static result<fetch::http_answer> sunk(const fetch::body_sink& sink, fetch::http_answer answer) {
     const std::string_view whole = answer.body;
     for (const auto piece : {whole.substr(0, whole.size() / 2), whole.substr(whole.size() / 2)}) {
       if (auto taken = sink(piece); !taken) return taken.failure();
@@ -72,7 +72,7 @@ struct ctl_fixture {
     return static_cast<int>(ctl::run(arguments, io, http, time));
   }
   void answer(int status, const std::string& body) {
-    http.answers.push_back(ctl::http_answer{status, body});
+    http.answers.push_back(fetch::http_answer{status, body});
   }
   void answer(error failure) { http.answers.push_back(std::move(failure)); }
   void type(const std::string& text) {

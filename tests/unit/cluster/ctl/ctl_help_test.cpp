@@ -65,7 +65,7 @@ BOOST_AUTO_TEST_CASE(every_help_text_is_as_stored) {
 
 BOOST_AUTO_TEST_CASE(every_noun_has_an_example_that_names_it) {
   const auto nouns = names_in_section(help_of(""), "Commands");
-  BOOST_TEST(nouns.size() == 23u);
+  BOOST_TEST(nouns.size() == 25u);
   for (const auto& noun : nouns) {
     const auto help = help_of(noun);
     const auto example = help.find("\nExample");

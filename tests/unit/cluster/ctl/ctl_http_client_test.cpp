@@ -7,7 +7,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "cluster/ctl/http_client.hpp"
+#include "cluster/fetch/http_client.hpp"
 #include "tests/support/eventually.hpp"
 #include "tests/support/servers/tls_server.hpp"
 #include "tests/support/temporary_directory.hpp"
@@ -18,7 +18,7 @@ namespace {
 
 using namespace statushive;
 using namespace std::chrono_literals;
-using ctl::http_limits;
+using fetch::http_limits;
 
 /// What a server does when its bytes are out.
 enum class afterwards : uint8_t { close, stay_silent };
@@ -103,16 +103,16 @@ std::string answer_of(const std::string& status, const std::string& body,
 const std::string chunked_head =
     "HTTP/1.1 200 OK\r\nContent-Type: text/csv\r\nTransfer-Encoding: chunked\r\n\r\n";
 
-ctl::http_request wanted_from(const one_answer_server& server, ctl::body_sink sink) {
+fetch::http_request wanted_from(const one_answer_server& server, fetch::body_sink sink) {
   return {"GET", server.url() + "/x", "", "", {}, {}, std::move(sink)};
 }
 
 /// A GET whose body a sink takes.
 struct download {
   explicit download(const one_answer_server& from, const http_limits& bounds = {})
-      : outcome(ctl::make_http_client(bounds)->send(wanted_from(from, sink()))) {}
+      : outcome(fetch::make_http_client(bounds)->send(wanted_from(from, sink()))) {}
 
-  ctl::body_sink sink() {
+  fetch::body_sink sink() {
     return [this](std::string_view part) -> result<void> {
       got += part;
       return {};
@@ -120,14 +120,14 @@ struct download {
   }
 
   std::string got;
-  result<ctl::http_answer> outcome;
+  result<fetch::http_answer> outcome;
 };
 
 }  // namespace
 
 BOOST_AUTO_TEST_CASE(a_request_carries_method_token_and_body) {
   one_answer_server server(answer_of("201 Created", R"({"a":1})"));
-  const auto client = ctl::make_http_client();
+  const auto client = fetch::make_http_client();
   const auto answer =
       client->send({"POST", server.url() + "/api/monitors?x=1", "secret", R"({"name":"Shop"})"});
   BOOST_REQUIRE(answer.has_value());
@@ -142,7 +142,7 @@ BOOST_AUTO_TEST_CASE(a_request_carries_method_token_and_body) {
 
 BOOST_AUTO_TEST_CASE(a_request_without_token_and_body_has_no_such_headers) {
   one_answer_server server(answer_of("404 Not Found", "{}"));
-  const auto client = ctl::make_http_client();
+  const auto client = fetch::make_http_client();
   const auto answer = client->send({"DELETE", server.url() + "/x", "", ""});
   BOOST_REQUIRE(answer.has_value());
   BOOST_TEST(answer->status == 404);
@@ -158,7 +158,7 @@ BOOST_AUTO_TEST_CASE(a_redirect_is_an_answer_and_is_not_followed) {
   one_answer_server elsewhere(answer_of("200 OK", "{}"));
   one_answer_server server(
       answer_of("302 Found", "", "Location: " + elsewhere.url() + "/stolen\r\n"));
-  const auto client = ctl::make_http_client();
+  const auto client = fetch::make_http_client();
   const auto answer = client->send({"GET", server.url() + "/", "secret", ""});
   BOOST_REQUIRE(answer.has_value());
   BOOST_TEST(answer->status == 302);
@@ -171,7 +171,7 @@ BOOST_AUTO_TEST_CASE(a_port_where_nobody_listens_is_unavailable) {
     one_answer_server gone("");
     url = gone.url();
   }
-  const auto answer = ctl::make_http_client()->send({"GET", url + "/", "", ""});
+  const auto answer = fetch::make_http_client()->send({"GET", url + "/", "", ""});
   BOOST_REQUIRE(!answer.has_value());
   BOOST_TEST((answer.failure().code() == errc::unavailable));
   BOOST_TEST(answer.failure().reason() == "no_connection");
@@ -186,7 +186,7 @@ BOOST_AUTO_TEST_CASE(whatever_breaks_once_the_request_is_out_is_a_broken_connect
                              "HTTP/1.1 200 OK\r\nContent-Encoding: gzip\r\nTransfer-Encoding: "
                              "chunked\r\n\r\n3\r\nabc\r\n"}) {
     one_answer_server server(answer);
-    const auto sent = ctl::make_http_client()->send({"POST", server.url() + "/", "", "{}"});
+    const auto sent = fetch::make_http_client()->send({"POST", server.url() + "/", "", "{}"});
     BOOST_REQUIRE_MESSAGE(!sent.has_value(), answer);
     BOOST_TEST(sent.failure().reason() == "broken_connection", answer);
     BOOST_TEST(!sent.failure().hint().empty());
@@ -198,13 +198,13 @@ BOOST_AUTO_TEST_CASE(a_certificate_that_is_not_trusted_is_named_and_can_be_trust
   const tests::identity own({.name = "localhost"});
   own.save(directory / "own.pem");
   const auto sent_to = [](const std::string& url) {
-    const auto answer = ctl::make_http_client()->send({"GET", url, "secret", ""});
+    const auto answer = fetch::make_http_client()->send({"GET", url, "secret", ""});
     return answer ? std::to_string(answer->status) : answer.failure().reason();
   };
   const tests::tls_server server({.who = &own, .chain = {}});
   ::unsetenv("SSL_CERT_FILE");
   const auto refused =
-      ctl::make_http_client()->send({"POST", server.url("localhost"), "secret", "{}"});
+      fetch::make_http_client()->send({"POST", server.url("localhost"), "secret", "{}"});
   BOOST_REQUIRE(!refused.has_value());
   BOOST_TEST((refused.failure().code() == errc::unavailable));
   BOOST_TEST(refused.failure().message().starts_with("the server's certificate is not trusted ("));
@@ -221,7 +221,7 @@ BOOST_AUTO_TEST_CASE(a_certificate_that_is_not_trusted_is_named_and_can_be_trust
 BOOST_AUTO_TEST_CASE(an_answer_that_breaks_off_is_a_broken_connection) {
   for (const auto* method : {"GET", "POST"}) {
     one_answer_server server("HTTP/1.1 200 OK\r\nContent-Length: 10\r\n\r\nabc");
-    const auto answer = ctl::make_http_client()->send({method, server.url() + "/", "", "{}"});
+    const auto answer = fetch::make_http_client()->send({method, server.url() + "/", "", "{}"});
     BOOST_REQUIRE(!answer.has_value());
     BOOST_TEST((answer.failure().code() == errc::unavailable));
     BOOST_TEST(answer.failure().reason() == "broken_connection");
@@ -235,7 +235,7 @@ BOOST_AUTO_TEST_CASE(the_wait_that_an_answer_asks_for_is_kept_if_it_is_sane) {
                                      {"Retry-After: 999999999\r\n", 0},
                                      {"", 0}}) {
     one_answer_server server(answer_of("429 Too Many Requests", "{}", header));
-    const auto answer = ctl::make_http_client()->send({"GET", server.url() + "/", "", ""});
+    const auto answer = fetch::make_http_client()->send({"GET", server.url() + "/", "", ""});
     BOOST_REQUIRE(answer.has_value());
     BOOST_TEST(answer->retry_after.value_or(0s).count() == wait, header);
   }
@@ -243,7 +243,7 @@ BOOST_AUTO_TEST_CASE(the_wait_that_an_answer_asks_for_is_kept_if_it_is_sane) {
 
 BOOST_AUTO_TEST_CASE(a_request_carries_its_idempotency_key_and_the_anon_key) {
   one_answer_server server(answer_of("201 Created", "{}"));
-  const auto client = ctl::make_http_client();
+  const auto client = fetch::make_http_client();
   BOOST_TEST(client->send({"POST", server.url() + "/x", "", "{}", "key-1", "anon"}).has_value());
   const auto request = server.request();
   BOOST_TEST(request.find("\r\nIdempotency-Key: key-1\r\n") != std::string::npos);
@@ -252,7 +252,7 @@ BOOST_AUTO_TEST_CASE(a_request_carries_its_idempotency_key_and_the_anon_key) {
 
 BOOST_AUTO_TEST_CASE(a_post_without_a_body_says_so_and_claims_no_type) {
   one_answer_server server(answer_of("200 OK", "{}"));
-  const auto client = ctl::make_http_client();
+  const auto client = fetch::make_http_client();
   BOOST_TEST(client->send({"POST", server.url() + "/x", "", ""}).has_value());
   const auto request = server.request();
   BOOST_TEST(request.find("\r\nContent-Length: 0\r\n") != std::string::npos);
@@ -263,7 +263,7 @@ BOOST_AUTO_TEST_CASE(a_silent_server_is_given_up) {
   one_answer_server server("");
   http_limits bounds;
   bounds.timeout = 100ms;
-  const auto answer = ctl::make_http_client(bounds)->send({"GET", server.url() + "/", "", ""});
+  const auto answer = fetch::make_http_client(bounds)->send({"GET", server.url() + "/", "", ""});
   BOOST_REQUIRE(!answer.has_value());
   BOOST_TEST((answer.failure().code() == errc::deadline_exceeded));
 }
@@ -272,13 +272,13 @@ BOOST_AUTO_TEST_CASE(an_answer_without_end_is_cut_off) {
   one_answer_server server(answer_of("200 OK", std::string(5000, 'x')));
   http_limits bounds;
   bounds.answer_bytes_max = 4999;
-  const auto answer = ctl::make_http_client(bounds)->send({"GET", server.url() + "/", "", ""});
+  const auto answer = fetch::make_http_client(bounds)->send({"GET", server.url() + "/", "", ""});
   BOOST_REQUIRE(!answer.has_value());
   BOOST_TEST(answer.failure().reason() == "bad_answer");
 }
 
 BOOST_AUTO_TEST_CASE(only_http_is_spoken) {
-  const auto answer = ctl::make_http_client()->send({"GET", "file:///etc/passwd", "", ""});
+  const auto answer = fetch::make_http_client()->send({"GET", "file:///etc/passwd", "", ""});
   BOOST_TEST(!answer.has_value());
 }
 
@@ -343,7 +343,7 @@ BOOST_AUTO_TEST_CASE(a_body_whose_end_cannot_be_told_from_a_break_is_none) {
     BOOST_REQUIRE(!unknown.outcome.has_value());
     BOOST_TEST(unknown.outcome.failure().reason() == "broken_connection");
     one_answer_server again(head + "abc");
-    BOOST_TEST(ctl::make_http_client()->send({"GET", again.url() + "/x", "", ""}).value().body ==
+    BOOST_TEST(fetch::make_http_client()->send({"GET", again.url() + "/x", "", ""}).value().body ==
                "abc");
   }
   one_answer_server nothing("HTTP/1.1 204 No Content\r\nConnection: close\r\n\r\n");
@@ -357,7 +357,7 @@ BOOST_AUTO_TEST_CASE(a_sink_that_refuses_ends_the_request_with_its_error) {
     ++calls;
     return error(errc::internal, "disk_full", "the disk is full");
   };
-  const auto answer = ctl::make_http_client()->send(wanted_from(server, refuse));
+  const auto answer = fetch::make_http_client()->send(wanted_from(server, refuse));
   BOOST_REQUIRE(!answer.has_value());
   BOOST_TEST(answer.failure().reason() == "disk_full");
   BOOST_TEST(calls == 1);
@@ -384,7 +384,7 @@ BOOST_AUTO_TEST_CASE(a_download_may_take_longer_than_other_calls_and_its_sink_as
     is_taken = true;
     return {};
   };
-  const auto answer = ctl::make_http_client(bounds)->send(wanted_from(server, slow));
+  const auto answer = fetch::make_http_client(bounds)->send(wanted_from(server, slow));
   BOOST_TEST(answer.has_value());
   BOOST_TEST(got == "abcdef");
 }

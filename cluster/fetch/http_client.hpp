@@ -2,6 +2,7 @@
 
 #include <chrono>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -9,7 +10,7 @@
 
 #include "proto/vocabulary/result.hpp"
 
-namespace statushive::ctl {
+namespace statushive::fetch {
 
 /// Takes a body as it comes, in order. An error ends the request.
 using body_sink = std::function<result<void>(std::string_view)>;
@@ -23,12 +24,15 @@ struct http_request {
   std::string anon_key = {};         ///< For the header `apikey`; empty: none is sent.
   body_sink sink =
       {};  ///< Gets the body of an answer with a status of 2xx; empty: the answer does.
+  std::string content_type = "application/json";  ///< Of a body that is something else.
+  std::string basic_login = {};                   ///< `user:password`, in base64.
 };
 
 struct http_answer {
   int status = 0;
   std::string body;
   std::optional<std::chrono::seconds> retry_after = {};  ///< As the header says it.
+  std::map<std::string, std::string> headers = {};       ///< By their names in lower case.
 };
 
 /// Sends one request and waits for the answer; replaced in tests.
@@ -54,8 +58,8 @@ struct http_limits {
 };
 
 /// Over libcurl and HTTP/1.1. `SSL_CERT_FILE` and `SSL_CERT_DIR` name authorities as they do for
-/// curl. Does not follow redirects, which could carry the token elsewhere. Call it before other
-/// threads exist.
+/// curl. Does not follow redirects, which could carry the token elsewhere. Used by one thread
+/// at a time. For addresses that the operator names: no guard is asked.
 [[nodiscard]] std::unique_ptr<http_client> make_http_client(const http_limits& bounds = {});
 
-}  // namespace statushive::ctl
+}  // namespace statushive::fetch

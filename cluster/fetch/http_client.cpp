@@ -1,4 +1,4 @@
-#include "cluster/ctl/http_client.hpp"
+#include "cluster/fetch/http_client.hpp"
 
 #include <array>
 #include <cstdlib>
@@ -6,8 +6,9 @@
 #include <curl/curl.h>
 
 #include "proto/vocabulary/network.hpp"
+#include "proto/vocabulary/text.hpp"
 
-namespace statushive::ctl {
+namespace statushive::fetch {
 namespace {
 
 using handle = std::unique_ptr<CURL, decltype(&curl_easy_cleanup)>;
@@ -92,15 +93,12 @@ bool has_marked_end(CURL* curl, long status) {
   return has("Content-Length") || has("Transfer-Encoding");
 }
 
-/// A proxy for the outside world has no way to this machine's own addresses.
-bool is_this_machine(const std::string& url) {
-  const auto target = parse_url(url);
-  if (!target) return false;
-  if (target->host == "localhost") return true;
-  if (!target->literal) return false;
-  const auto loopback_v4 = cidr::parse("127.0.0.0/8");
-  const auto loopback_v6 = cidr::parse("::1");
-  return loopback_v4->contains(*target->literal) || loopback_v6->contains(*target->literal);
+std::map<std::string, std::string> answered_headers(CURL* curl) {
+  std::map<std::string, std::string> all;
+  for (curl_header* one = nullptr;
+       (one = curl_easy_nextheader(curl, CURLH_HEADER, -1, one)) != nullptr;)
+    all.emplace(ascii_lower(one->name), one->value);
+  return all;
 }
 
 /// A wait that somebody would keep to; libcurl has 0 for none.
@@ -154,7 +152,8 @@ class curl_client final : public http_client {
     }
     curl_off_t wait = 0;
     curl_easy_getinfo(curl_.get(), CURLINFO_RETRY_AFTER, &wait);
-    return http_answer{static_cast<int>(status), std::move(under_way.body), sane_wait(wait)};
+    return http_answer{static_cast<int>(status), std::move(under_way.body), sane_wait(wait),
+                       answered_headers(curl_.get())};
   }
 
  private:
@@ -162,7 +161,8 @@ class curl_client final : public http_client {
     auto headers = std::make_unique<header_list>();
     headers->add(request.sink ? "Accept: */*" : "Accept: application/json");
     // Without a body there is no type, either; libcurl would claim one of its own.
-    headers->add(request.body.empty() ? "Content-Type:" : "Content-Type: application/json");
+    headers->add(request.body.empty() ? "Content-Type:" : "Content-Type: " + request.content_type);
+    if (!request.basic_login.empty()) headers->add("Authorization: Basic " + request.basic_login);
     if (!request.bearer_token.empty()) {
       headers->add("Authorization: Bearer " + request.bearer_token);
     }
@@ -190,14 +190,17 @@ class curl_client final : public http_client {
       curl_easy_setopt(curl, CURLOPT_COPYPOSTFIELDS, request.body.c_str());
     }
     curl_easy_setopt(curl, CURLOPT_HTTPHEADER, headers.get());
-    curl_easy_setopt(curl, CURLOPT_USERAGENT, "statushivectl/" STATUSHIVE_VERSION);
+    curl_easy_setopt(curl, CURLOPT_USERAGENT, "StatusHive/" STATUSHIVE_VERSION);
+    curl_easy_setopt(curl, CURLOPT_NOSIGNAL, 1L);
     curl_easy_setopt(curl, CURLOPT_WRITEFUNCTION, take_body);
     curl_easy_setopt(curl, CURLOPT_WRITEDATA, &under_way);
     curl_easy_setopt(curl, CURLOPT_ERRORBUFFER, under_way.why.data());
     curl_easy_setopt(curl, CURLOPT_CONNECTTIMEOUT_MS,
                      static_cast<long>(bounds_.connect_timeout.count()));
     bound_time(under_way);
-    if (is_this_machine(request.url)) curl_easy_setopt(curl, CURLOPT_PROXY, "");
+    // A proxy for the outside world has no way to this machine's own addresses.
+    if (const auto target = parse_url(request.url); target && is_loopback(*target))
+      curl_easy_setopt(curl, CURLOPT_PROXY, "");
   }
 
   void bound_time(exchange& under_way) {
@@ -254,4 +257,4 @@ std::unique_ptr<http_client> make_http_client(const http_limits& bounds) {
   return std::make_unique<curl_client>(bounds);
 }
 
-}  // namespace statushive::ctl
+}  // namespace statushive::fetch
