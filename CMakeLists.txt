@@ -24,6 +24,7 @@ add_subdirectory(storage)
 add_subdirectory(cluster)
 add_subdirectory(actors)
 add_subdirectory(rest)
+add_subdirectory(packaging)
 
 if(STATUSHIVE_SANITIZE)
   # These go through each byte and each heartbeat: optimising them saves the tests more time than it takes.
