@@ -61,11 +61,35 @@ server_certificate described(const X509* certificate) {
   return seen;
 }
 
+const SSL* connection_of(const X509_STORE_CTX* chain) {
+  return static_cast<const SSL*>(
+      X509_STORE_CTX_get_ex_data(chain, SSL_get_ex_data_X509_STORE_CTX_idx()));
+}
+
+/// Of all that the server sent, its own certificate first. Nothing when OpenSSL fails.
+std::optional<std::string> digests_of(const X509_STORE_CTX* chain) {
+  const auto* const sent = X509_STORE_CTX_get0_untrusted(chain);
+  std::string all;
+  for (int i = 0; i < sk_X509_num(sent); ++i) {
+    std::array<uint8_t, SHA256_DIGEST_LENGTH> digest{};
+    if (X509_digest(sk_X509_value(sent, i), EVP_sha256(), digest.data(), nullptr) != 1) return {};
+    all.append(digest.begin(), digest.end());
+  }
+  return all.empty() ? std::nullopt : std::optional(all);
+}
+
+timestamp first_end_of(const STACK_OF(X509) * verified) {
+  auto first = timestamp::max();
+  for (int i = 0; i < sk_X509_num(verified); ++i)
+    first = std::min(first,
+                     from_ms(unix_seconds(X509_get0_notAfter(sk_X509_value(verified, i))) * 1000));
+  return first;
+}
+
 /// Called for each certificate of the chain; keeps the first error, because later ones follow from
 /// it.
 int on_verification(int is_good, X509_STORE_CTX* chain) {
-  const auto* const ssl = static_cast<const SSL*>(
-      X509_STORE_CTX_get_ex_data(chain, SSL_get_ex_data_X509_STORE_CTX_idx()));
+  const auto* const ssl = connection_of(chain);
   auto* verdict = static_cast<certificate_verdict*>(SSL_get_app_data(ssl));
   if (auto* of_context = SSL_CTX_get_ex_data(SSL_get_SSL_CTX(ssl), verdict_index()))
     verdict = static_cast<certificate_verdict*>(of_context);
@@ -207,11 +231,36 @@ const X509_STORE* tls_trust::version() const {
   return store_.get();
 }
 
+int tls_client::verify(X509_STORE_CTX* chain, void* client) {
+  auto& self = *static_cast<tls_client*>(client);
+  auto& verdict = *static_cast<certificate_verdict*>(SSL_get_app_data(connection_of(chain)));
+  const auto now = from_ms(std::time(nullptr) * 1000);
+  if (now < self.good_since_ || now > self.good_since_ + good_chain_life) {
+    self.good_chains_.clear();
+    self.good_since_ = now;
+  }
+  const auto digests = digests_of(chain);
+  if (!digests) return X509_verify_cert(chain);
+  auto key = verdict.host + '\0' + *digests;
+  if (const auto known = self.good_chains_.find(key);
+      known != self.good_chains_.end() && now < known->second.until) {
+    verdict.own = known->second.own;
+    return 1;
+  }
+  const int outcome = X509_verify_cert(chain);
+  if (outcome == 1 && verdict.error == X509_V_OK && self.good_chains_.size() < good_chains_max)
+    self.good_chains_[std::move(key)] = {*verdict.own,
+                                         first_end_of(X509_STORE_CTX_get0_chain(chain))};
+  return outcome;
+}
+
 tls_session tls_client::begin(int fd, certificate_verdict& verdict) {
   if (!context_ || SSL_CTX_get_cert_store(context_.get()) != trust_.version()) {
     context_.reset(SSL_CTX_new(TLS_client_method()));
     if (!context_ || !trust_.attach(context_.get(), verdict)) return nullptr;
     SSL_CTX_set_ex_data(context_.get(), verdict_index(), nullptr);  // Each session has its own.
+    SSL_CTX_set_cert_verify_callback(context_.get(), verify, this);
+    good_chains_.clear();
     SSL_CTX_set_min_proto_version(context_.get(), TLS1_2_VERSION);
     SSL_CTX_set_options(context_.get(),
                         SSL_OP_ALL | SSL_OP_NO_TICKET | SSL_OP_IGNORE_UNEXPECTED_EOF);

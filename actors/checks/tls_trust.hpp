@@ -5,6 +5,7 @@
 #include <memory>
 #include <mutex>
 #include <string>
+#include <unordered_map>
 
 #include <openssl/ssl.h>
 
@@ -69,15 +70,28 @@ struct ssl_deleter {
 using tls_session = std::unique_ptr<SSL, ssl_deleter>;
 
 /// One context for a thread's own connections: making one takes 0.1 ms. No session is resumed, as
-/// that would not show the certificate.
+/// that would not show the certificate. The very chain that was good for a host a few minutes ago
+/// is not verified again, which is a sixth of a handshake; that the server has its key is.
 class tls_client {
  public:
+  /// 0.3 KB each. Beyond, chains are verified each time.
+  static constexpr size_t good_chains_max = 50'000;
+  static constexpr std::chrono::minutes good_chain_life{10};
+
   explicit tls_client(const tls_trust& trust) : trust_(trust) {}
   /// Writes to `verdict`, which outlives the session. Null when out of memory.
   [[nodiscard]] tls_session begin(int fd, certificate_verdict& verdict);
 
  private:
+  struct good_chain {
+    server_certificate own;
+    timestamp until;  ///< The first of its certificates ends.
+  };
+  static int verify(X509_STORE_CTX* chain, void* client);
+
   const tls_trust& trust_;
+  std::unordered_map<std::string, good_chain> good_chains_;  ///< By host and SHA-256.
+  timestamp good_since_;
   std::unique_ptr<SSL_CTX, decltype(&SSL_CTX_free)> context_{nullptr, &SSL_CTX_free};
 };
 

@@ -64,7 +64,7 @@ struct system_config : caf::actor_system_config {
 
 unsigned workers_of(const monitoring::options& settings) {
   return settings.workers != 0 ? settings.workers
-                               : std::max(2U, std::thread::hardware_concurrency());
+                               : std::max(2U, std::thread::hardware_concurrency()) - 1;
 }
 
 }  // namespace

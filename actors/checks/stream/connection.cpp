@@ -63,6 +63,10 @@ void connection::attempt() {
   if (open_.size() == attempts_max) drop(open_.front());
   const int fd =
       socket(facts_.is_ipv6 ? AF_INET6 : AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+  // Linux then ends its handshake with our first bytes, not with a packet of its own
+  // (tcp_rcv_synsent_state_process in net/ipv4/tcp_input.c).
+  if (const int yes = 1; fd >= 0 && (facts_.is_tls || user_.speaks_first()))
+    setsockopt(fd, IPPROTO_TCP, TCP_DEFER_ACCEPT, &yes, sizeof yes);
   if (fd < 0 || (connect_to(fd, address, port_) != 0 && errno != EINPROGRESS))
     return on_failed_attempt(fd, errno == EADDRNOTAVAIL && facts_.is_ipv6 ? ENETUNREACH : errno);
   open_.push_back(fd);

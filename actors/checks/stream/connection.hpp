@@ -22,6 +22,8 @@ class connection final : event_loop::listener {
     virtual void on_bytes(std::string_view bytes) = 0;
     /// Must close it. CURLE_GOT_NOTHING: the peer closed it in order.
     virtual void on_end(CURLcode how) = 0;
+    /// Whether on_open() sends.
+    [[nodiscard]] virtual bool speaks_first() const { return false; }
 
    protected:
     ~user() = default;

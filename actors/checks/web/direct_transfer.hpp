@@ -41,6 +41,7 @@ class direct_transfer final : connection::user {
   void on_open() override;
   void on_bytes(std::string_view bytes) override;
   void on_end(CURLcode how) override;
+  [[nodiscard]] bool speaks_first() const override { return true; }
   void parse(std::string_view bytes);
   void end(CURLcode code, connection::ending by);
   void give_up();

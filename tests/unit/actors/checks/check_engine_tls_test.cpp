@@ -130,6 +130,20 @@ BOOST_FIXTURE_TEST_CASE(the_name_in_the_url_is_what_a_certificate_must_be_for, t
   BOOST_TEST(running.run(server.url("bad.test")).reason == tls_hostname_mismatch);
 }
 
+BOOST_FIXTURE_TEST_CASE(a_chain_that_was_good_vouches_for_no_other_chain_or_host, trusted_world) {
+  const identity middle({.name = "Test Middle", .is_authority = true}, &root);
+  const identity own({.name = "127.0.0.1"}, &middle);
+  const tls_server whole({.who = &own, .chain = {&middle}});
+  const tls_server bare({.who = &own, .chain = {}});
+  running_engine running(settings);
+  for (int round = 0; round < 2; ++round) {
+    const auto outcome = running.run(whole.url());
+    BOOST_TEST((outcome.result == check_result::up && outcome.certificate), outcome.message);
+    BOOST_TEST(running.run(bare.url()).reason == tls_chain_incomplete);
+    BOOST_TEST(running.run(whole.url("localhost")).reason == tls_hostname_mismatch);
+  }
+}
+
 BOOST_FIXTURE_TEST_CASE(a_port_without_tls_says_so, trusted_world) {
   tests::odd_server plain;
   running_engine running(settings);
