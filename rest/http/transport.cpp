@@ -23,9 +23,16 @@ long transport::receive(std::span<char> into) {
     offered_ = nullptr;
   }
   if (tls_ == nullptr) return ::recv(fd_, into.data(), into.size(), MSG_DONTWAIT);
-  const auto got = outcome_of(SSL_read(tls_, into.data(), static_cast<int>(into.size())));
+  // The first read takes what OpenSSL's buffer holds in one call; later ones only empty it.
+  size_t filled = 0;
+  long got = 0;
+  do {
+    SSL_set_read_ahead(tls_, filled == 0 ? 1 : 0);
+    got = outcome_of(SSL_read(tls_, into.data() + filled, static_cast<int>(into.size() - filled)));
+    filled += static_cast<size_t>(std::max(got, 0L));
+  } while (got > 0 && SSL_has_pending(tls_) == 1);
   awaits_room_ = got < 0 && SSL_want_write(tls_);
-  return got;
+  return filled > 0 ? static_cast<long>(filled) : got;
 }
 
 long transport::send(std::span<iovec> pieces) {

@@ -19,7 +19,8 @@ class transport {
   transport(const transport&) = delete;
   transport& operator=(const transport&) = delete;
 
-  /// As recv(2). REQUIRES: room for 16 KiB, a record, so that none is left half read.
+  /// As recv(2). REQUIRES: room for 64 KiB, so that no whole record is left behind, of which no
+  /// event would tell.
   [[nodiscard]] long receive(std::span<char> into);
   /// As sendmsg(2). REQUIRES: after EAGAIN the pieces begin with the same bytes.
   [[nodiscard]] long send(std::span<iovec> pieces);

@@ -184,6 +184,38 @@ BOOST_AUTO_TEST_CASE(a_node_that_joins_names_itself_a_member_and_a_whole_token) 
   BOOST_TEST(!mentions(mistaken, "join_secret"));
 }
 
+BOOST_AUTO_TEST_CASE(a_variable_may_name_a_file_that_has_its_value) {
+  environment["STATUSHIVE_ADMIN_PASSWORD_FILE"] = file("\xef\xbb\xbf two spaces \r\nmore\n");
+  BOOST_TEST(read({"--data-dir", "d"}).config.admin_password == " two spaces ");
+  environment["STATUSHIVE_JOIN_TOKEN_FILE"] = "/absent";
+  BOOST_TEST(mentions(read({"--data-dir", "d"}), "STATUSHIVE_JOIN_TOKEN_FILE: /absent cannot be"));
+}
+
+BOOST_AUTO_TEST_CASE(options_of_https_and_of_the_provider_say_what_they_lack) {
+  const std::pair<std::vector<const char*>, std::string> cases[] = {
+      {{"--tls-cert", "a", "--tls-cert", "b", "--tls-key", "k"}, "--tls-key: is given 1 times"},
+      {{"--acme-domain", "a.example"}, "--redirect-http: is required"},
+      {{"--acme-domain", "*.example"}, "'*.example' is no host name"},
+      {{"--hsts-days", "1"}, "--hsts-days: needs --tls-cert"},
+      {{"--hsts-days", "731"}, "'731' is not one of 0 to 730"},
+      {{"--oidc-issuer", "http://id.example", "--oidc-client-id", "a"}, "is no https URL"},
+      {{"--oidc-issuer", "https://id.example"}, "--oidc-client-id: and --oidc-issuer need"},
+      {{"--oidc-role", "admin"}, "'admin' is not one of VALUE=viewer"}};
+  for (const auto& [arguments, sentence] : cases)
+    BOOST_TEST(mentions(read(arguments), sentence), sentence);
+}
+
+BOOST_AUTO_TEST_CASE(the_example_sets_nothing_and_each_of_its_lines_can_be_used) {
+  auto text = rest::example_text();
+  const auto untouched = read({"--data-dir", "d", "--config", file(text).c_str()});
+  BOOST_TEST(rest::config_text(untouched.config) ==
+             rest::config_text(read({"--data-dir", "d"}).config));
+  for (const auto& option : config_options()) {
+    if (option.name != "join-token") text.erase(text.find('#' + file_key(option) + " = "), 1);
+  }
+  BOOST_TEST(rest::mistakes_text(read({"--config", file(text).c_str()}).mistakes) == "");
+}
+
 BOOST_AUTO_TEST_CASE(the_help_names_every_option) {
   for (const auto& option : config_options()) {
     BOOST_TEST(rest::help_text().find("--" + std::string(option.name) + ' ') != std::string::npos);

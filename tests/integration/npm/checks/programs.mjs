@@ -9,6 +9,12 @@ import {eventually} from '../rig.mjs';
 
 export const unpacked = path.join(process.env.STATUSHIVE_SOURCE_DIR, 'build/servers');
 
+/// For the programs below `root`, with the libraries that the machine lacks.
+export const environmentAt = (root) => ({
+  PATH: ['bin', 'sbin', 'lib/postgresql/15/bin'].map((one) => `${root}/usr/${one}:`).join('') + process.env.PATH,
+  LD_LIBRARY_PATH: fs.readdirSync(`${root}/usr/lib`).filter((one) => one.includes('-linux-')).map((one) => `${root}/usr/lib/${one}`).join(':'),
+});
+
 export function fileIn(rig, name, text) {
   fs.writeFileSync(path.join(rig.folder, name), text);
   return path.join(rig.folder, name);

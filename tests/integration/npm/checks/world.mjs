@@ -12,7 +12,7 @@ import {SMTPServer} from 'smtp-server';
 import {WebSocketServer} from 'ws';
 
 import {eventually} from '../rig.mjs';
-import {authority, certify, fileIn, serve, serveNginx, unpacked} from './programs.mjs';
+import {authority, certify, environmentAt, fileIn, serve, serveNginx, unpacked} from './programs.mjs';
 
 const pem = (rig, name) => ({cert: fs.readFileSync(`${rig.folder}/${name}.crt`), key: fs.readFileSync(`${rig.folder}/${name}.key`)});
 
@@ -54,8 +54,7 @@ async function startDistribution(rig) {
   // Some refuse to be root, and nobody else may be able to read the checkout.
   const at = `${rig.folder}/servers`;
   execSync(`cp -a ${unpacked} ${at} && mkdir ${at}/mysql && chown -R 65534 ${rig.folder}`);
-  const env = {PATH: ['bin', 'sbin', 'lib/postgresql/15/bin'].map((one) => `${at}/usr/${one}:`).join('') + process.env.PATH,
-               LD_LIBRARY_PATH: execSync(`ls -d ${at}/usr/lib/*-linux-*`, {encoding: 'utf8'}).trim()};
+  const env = environmentAt(at);
   const nobody = {env, uid: 65534, gid: 65534, cwd: rig.folder};
   execSync('initdb --no-sync -A trust -U postgres pg && cp -a pg standby && touch standby/standby.signal', nobody);
   execSync(`mosquitto_passwd -b -c logins ada 'pass word'`, nobody);

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import test from 'node:test';
 
-import {authority, certify, fileIn, serve, unpacked} from '../checks/programs.mjs';
+import {authority, certify, environmentAt, fileIn, serve, unpacked} from '../checks/programs.mjs';
 import {freePort, startNode} from '../nodes.mjs';
 import {eventually, Rig} from '../rig.mjs';
 import {ask, portOf, trustOf} from './clients.mjs';
@@ -12,7 +12,7 @@ test('nodes get and renew their certificates, whichever of them is asked for the
   const [acme, management, names, plain, unasked] = await Promise.all([0, 0, 0, 0, 0].map(freePort));
   const env = {SSL_CERT_FILE: certify(rig, 'root', authority)};
   certify(rig, 'pebble');
-  await serve(rig, names, `${unpacked}/usr/sbin/dnsmasq -d -C /dev/null -R -h -z -a 127.0.0.1 -p ${names} --local=/test/ --address=/shop.test/127.0.0.1`);
+  await serve(rig, names, `dnsmasq -d -C /dev/null -R -h -z -a 127.0.0.1 -p ${names} --local=/test/ --address=/shop.test/127.0.0.1`, {env: environmentAt(unpacked)});
   const pebble = {listenAddress: `127.0.0.1:${acme}`, managementListenAddress: `127.0.0.1:${management}`,
                   certificate: 'pebble.crt', privateKey: 'pebble.key', httpPort: plain, tlsPort: unasked};
   await serve(rig, acme, `${unpacked}/usr/bin/pebble -strict -config ${fileIn(rig, 'pebble.json', JSON.stringify({pebble}))} -dnsserver 127.0.0.1:${names}`,
