@@ -15,7 +15,7 @@ made=$PWD/build/packages
 bare() {
   [ "$(cat "$2.packages" 2>/dev/null)" != "$3" ] || return 0
   rm -rf "$2"
-  mmdebstrap --quiet --variant=minbase --include="$3" --aptopt="$(apt-config dump | grep -E '^Acquire::https?::Proxy ' || true)" \
+  mmdebstrap --quiet --variant=minbase --include="$3" \
     "$1" "$2" "$(apt-get indextargets --format '$(REPO_URI)' 'Codename: bookworm' | head -n 1)"
   echo "$3" >"$2.packages"
 }
@@ -32,7 +32,7 @@ cp "$work"/previous/*.deb "$work/machine/test/previous.deb"
 cp "$made"/*.deb "$work/machine/test/new.deb"
 cp tests/packaging/{main_job,service}.sh "$work/machine/test"
 timeout 600 systemd-nspawn --quiet --register=no --keep-unit --private-network --console=passive -D "$work/machine" -b -- \
-  systemd.run=/test/service.sh systemd.run_success_action=poweroff systemd.run_failure_action=poweroff
+  systemd.run=/test/service.sh systemd.run_success_action=poweroff systemd.run_failure_action=poweroff >"$work/console.log"
 cat "$work/machine/test/log"
 [ -e "$work/machine/test/passed" ]
 

@@ -13,7 +13,7 @@ zpty shell zsh -f -i
 zpty -w shell "fpath=($1 \$fpath); autoload compinit; compinit -u -D; statushivectl() { print got \${@[-1]} end; }"
 zpty -w shell "$2"$'\t'
 zpty -r shell seen '*got [a-z-]* end*'
-print ${${seen##*got }%% end*}
+print -r -- ${${seen##*got }%% end*}
 SCRIPT
 }
 

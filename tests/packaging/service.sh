@@ -17,7 +17,8 @@ says '/welcome#' journalctl -u statushive -g welcome
 statushivectl login --local
 watch_itself 8080
 statushivectl monitor list
-systemd-analyze security --threshold=20 statushive | tail -n 1
+systemd-analyze security --threshold=20 statushive >/test/security
+tail -n 1 /test/security
 fed=$(systemctl show -P WatchdogTimestampMonotonic statushive)
 is_fed_again() { [ "$(systemctl show -P WatchdogTimestampMonotonic statushive)" != "$fed" ]; }
 within 5 is_fed_again

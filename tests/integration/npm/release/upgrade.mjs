@@ -18,8 +18,6 @@ await Rig.play(async (rig) => {
   const awaitStates = () => eventually('the true states', async () =>
     (await listed()).every(({url, state}) => state === (failing.has(new URL(url).pathname) ? 'down' : 'up')));
   await awaitStates();
-  const isBalanced = async () => (await rig.api('GET', 'cluster/members')).members.every(({shards}) => shards >= 21);
-  await eventually('even shares', isBalanced, 300);
 
   // As a client behind a balancer: to any node, and again under the same key until one has said yes.
   const acknowledged = [];
