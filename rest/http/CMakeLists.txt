@@ -1,6 +1,6 @@
 statushive_library(
   rest/http
-  HEADERS body_source.hpp gzip.hpp limits.hpp message.hpp response_writer.hpp server.hpp syntax.hpp tls_identity.hpp
+  HEADERS body_source.hpp gzip.hpp limits.hpp message.hpp response_writer.hpp server.hpp syntax.hpp tls/tls_identity.hpp
   SOURCES answer_queue.cpp
           body_stream.cpp
           connection.cpp
@@ -17,8 +17,8 @@ statushive_library(
           server.cpp
           service.cpp
           syntax.cpp
-          tls_identity.cpp
-          transport.cpp
+          tls/tls_identity.cpp
+          tls/transport.cpp
           worker.cpp
   PUBLIC proto_model
   PRIVATE cluster_certificates OpenSSL::SSL PkgConfig::libdeflate PkgConfig::pistache Threads::Threads)

@@ -15,7 +15,7 @@
 #include "rest/http/request_id.hpp"
 #include "rest/http/request_parser.hpp"
 #include "rest/http/service.hpp"
-#include "rest/http/transport.hpp"
+#include "rest/http/tls/transport.hpp"
 
 namespace statushive::http {
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "rest/http/transport.hpp"
+#include "rest/http/tls/transport.hpp"
 
 namespace statushive::http {
 

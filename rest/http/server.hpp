@@ -15,7 +15,7 @@
 #include "rest/http/body_source.hpp"
 #include "rest/http/limits.hpp"
 #include "rest/http/message.hpp"
-#include "rest/http/tls_identity.hpp"
+#include "rest/http/tls/tls_identity.hpp"
 
 namespace statushive::http {
 

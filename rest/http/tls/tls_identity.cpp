@@ -1,4 +1,4 @@
-#include "rest/http/tls_identity.hpp"
+#include "rest/http/tls/tls_identity.hpp"
 
 #include <algorithm>
 #include <cerrno>

@@ -1,4 +1,4 @@
-#include "rest/http/transport.hpp"
+#include "rest/http/tls/transport.hpp"
 
 #include <algorithm>
 #include <array>

@@ -4,7 +4,7 @@
 
 #include <sys/uio.h>
 
-#include "rest/http/tls_identity.hpp"
+#include "rest/http/tls/tls_identity.hpp"
 
 namespace statushive::http {
 
