@@ -57,6 +57,7 @@ export function useEditor<T = Values>({route, id = '', start, finish, isKept, do
   const [draft, setDraft] = useDraft<{base: Version; changes: Values}>(isKept ? path : undefined);
   const base = draft?.base ?? newer ?? first;
   const changes = {...start, ...draft?.changes};
+  const defaults = Object.fromEntries(fields.map((one) => [one.name, one.default]));
   const discard = (): void => {
     setConflict(false);
     setDraft(() => undefined);
@@ -83,9 +84,9 @@ export function useEditor<T = Values>({route, id = '', start, finish, isKept, do
     fields,
     changes,
     discard,
-    values: {...Object.fromEntries(fields.map((one) => [one.name, one.default])), ...base.values, ...changes},
+    values: {...defaults, ...base.values, ...changes},
     set: (more) => setDraft((before) => ({base, changes: {...before?.changes, ...more}})),
-    theirs: isConflict ? newer?.values : undefined,
+    theirs: isConflict ? {...defaults, ...newer?.values} : undefined,
     closeConflict: () => setConflict(false),
   };
 }

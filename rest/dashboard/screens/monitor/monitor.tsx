@@ -91,7 +91,7 @@ function Details({monitor}: {monitor: Monitor}): VNode {
           <Text of={tag} />
         </Link>
       ))}
-      <span>{w.every(exactly(monitor.interval_seconds))}</span>
+      {monitor.cron ? <code>{monitor.cron}</code> : <span>{w.every(exactly(monitor.interval_seconds))}</span>}
       {state === 'up' && (
         <span>
           <Lasting from={monitor.state_since} within={(length) => w.stateFor(w.states.up, length)} />

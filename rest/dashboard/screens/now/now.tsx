@@ -151,7 +151,7 @@ export function Now(): VNode {
         }>
         <NewMonitor look="wide-only" />
       </Head>
-      <div class="columns even-height">
+      <div class="columns">
         <Outages />
         <Watchlist />
       </div>

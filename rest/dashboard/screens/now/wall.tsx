@@ -3,6 +3,7 @@ import type {VNode} from 'preact';
 import {Comb} from '../../charts/comb';
 import {now} from '../../live/connection';
 import {inState, isLoaded, rows} from '../../live/fleet';
+import {usePulses} from '../../live/pulses';
 import {Link} from '../../parts/controls';
 import {Head} from '../../parts/layout';
 import {Loading} from '../../parts/loaded';
@@ -18,6 +19,25 @@ const Clock = (): VNode => (
   </Link>
 );
 
+function FirstDown(): VNode {
+  const shown = inState('down').slice(0, 6);
+  const pulses = usePulses(shown);
+  return (
+    <ul>
+      {shown.map((row) => (
+        <li key={row.id}>
+          <b class="cut">
+            <Text of={row.name} />
+          </b>
+          <span>
+            {whyOf(row, pulses.get(row.id))} · <Lasting from={row.since} />
+          </span>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
 /** For a screen across the room: nothing but state, as large as it goes. */
 export function Wall(): VNode {
   if (!isLoaded.value) return <Loading />;
@@ -31,20 +51,7 @@ export function Wall(): VNode {
       <Head {...verdict()}>
         <Clock />
       </Head>
-      <ul>
-        {inState('down')
-          .slice(0, 6)
-          .map((row) => (
-            <li key={row.id}>
-              <b class="cut">
-                <Text of={row.name} />
-              </b>
-              <span>
-                {whyOf(row)} · <Lasting from={row.since} />
-              </span>
-            </li>
-          ))}
-      </ul>
+      <FirstDown />
       <Comb
         states={states}
         columns={Math.max(1, Math.round(Math.sqrt((1.25 * states.length * innerWidth) / innerHeight)))}

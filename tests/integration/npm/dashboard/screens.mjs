@@ -134,6 +134,7 @@ const tasks = {
     await rig.api('PUT', `monitors/${id}`, {name: 'Their name', retries: 3});
     await v.press(w.save);
     await v.role('row', /Their name.*My name/).waitFor();
+    assert.equal(await v.top.getByRole('rowheader').count(), 2, 'only name and retries differ');
     await v.look('conflict');
     await v.press(w.saveMine);
     await v.follow(w.edit);
