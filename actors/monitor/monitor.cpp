@@ -140,6 +140,7 @@ void monitor_actor_state::on_revised(monitor& value) {
   propose(transitions->reconsider());
   if (is_rescheduled) schedule->set_grid(slot_grid(id, spec.interval));
   if (is_paused) {
+    refuse_askers_as_paused();
     schedule->suspend();
     should_check_soon = false;
     make_up_due.reset();
@@ -164,6 +165,7 @@ void monitor_actor_state::on_moved(const monitor_moved& moved) {
 }
 
 void monitor_actor_state::stop() {
+  answer_askers(check_wanted::not_here());
   self->send(place.wheel, disarm_alarm{self->id()});
   if (transitions->has_proposal()) withdraw();
   if (reported_state) node_counters::subtract(environment->counters->monitors_in[*reported_state]);

@@ -99,6 +99,8 @@ struct monitor_actor_state {
   void repeat_failed_check(moment at);
   void begin_repetition(moment at);
   void check_at_once(moment at);
+  void answer_askers(const result<heartbeat>& with);
+  void refuse_askers_as_paused();
   void drop_check();
   void check_current(moment at);
   [[nodiscard]] std::optional<timestamp> slot_of_untold_news() const;

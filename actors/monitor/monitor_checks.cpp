@@ -107,10 +107,19 @@ void monitor_actor_state::check_at_once(moment at) {
 }
 
 void monitor_actor_state::on_asked(check_wanted& asked) {
-  if (!spec.active) return asked.answer(invalid_field("active", "is false: it is not checked"));
-  if (failure) return asked.answer(*failure);
   askers.push_back(std::move(asked.answer));
+  if (!spec.active) return refuse_askers_as_paused();
+  if (failure) return answer_askers(*failure);
   check_at_once(now());
+}
+
+void monitor_actor_state::answer_askers(const result<heartbeat>& with) {
+  for (const auto& answer : std::exchange(askers, {}))
+    answer(with);
+}
+
+void monitor_actor_state::refuse_askers_as_paused() {
+  answer_askers(invalid_field("active", "is false: a paused monitor is not checked"));
 }
 
 void monitor_actor_state::begin_slot(timestamp slot, moment at) {
@@ -184,7 +193,7 @@ void monitor_actor_state::on_completed(const check_completed& done) {
   ended.address = outcome.address;
   if (ended.is_stale || outcome.reason == failure_reason::cancelled) {
     node_counters::add(environment->counters->outcomes_dropped);
-    if (ended.is_stale) schedule->give_back(ended.slot);
+    ended.is_stale ? schedule->give_back(ended.slot) : answer_askers(check_wanted::not_here());
     go_on(now());
     return;
   }
@@ -207,8 +216,9 @@ void monitor_actor_state::go_on(moment at) {
   } else if (check.is_repeating) {
     set_alarm();
   }
-  if (!is_checking() && !failure && std::exchange(is_pushed, false) && spec.active)
-    check_at_once(at);
+  if (is_checking() || failure) return;
+  // Somebody still asks if the check that was to answer was of the former target.
+  if ((std::exchange(is_pushed, false) || !askers.empty()) && spec.active) check_at_once(at);
 }
 
 void monitor_actor_state::conclude(const slot_check& ended, heartbeat beat, moment at) {
@@ -223,8 +233,7 @@ void monitor_actor_state::conclude(const slot_check& ended, heartbeat beat, mome
     beat.reason = failure_reason::internal;
     beat.message = "this node stood still during the check";
   }
-  for (const auto& answer : std::exchange(askers, {}))
-    answer(beat);
+  if (!askers.empty()) answer_askers(beat);
   const bool is_news = transitions->is_news(beat.result);
   const bool is_spoiled = beat.result == check_result::no_data && !is_late;
   if (!attempts.decides(beat.result, is_news, spec.retries) && !is_late) {

@@ -86,9 +86,14 @@ struct monitor_moved {
 struct check_wanted {
   monitor_id id;
   monitor_number number;
+  uint64_t revision = 0;  ///< That the asker saw: nothing older is checked.
   /// With the next check that ends, before any repetition or confirmation. Must only hand over.
-  /// Dropped where the monitor does not run.
+  /// Errors: `invalid_field` once it is paused; unavailable `not_here`, `queue_full`.
   std::function<void(result<heartbeat>)> answer;
+
+  [[nodiscard]] static error not_here() {
+    return {errc::unavailable, "not_here", "It does not run on that node at the moment."};
+  }
 };
 
 /// To a shard.

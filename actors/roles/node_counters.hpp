@@ -43,7 +43,7 @@ struct node_counters {
   // Since the start.
   counter checks_started{0};
   counter checks_finished{0};
-  counter checks_refused{0};    ///< The engine or the checker had no room.
+  counter checks_refused{0};    ///< The engine, the checker or the supervisor had no room.
   counter checks_repeated{0};   ///< Failed, and became no heartbeat: others followed in the slot.
   counter checks_lost{0};       ///< No outcome came long after the time-out.
   counter outcomes_dropped{0};  ///< Of a monitor or a spec that is no more, or of the node's end.

@@ -34,6 +34,7 @@ struct shard_state {
   void on_loaded(shard_loaded& loaded);
   void on_revised(monitor_revised& revised, first_check when_read = first_check::on_schedule);
   void on_moved(const monitor_moved& moved);
+  void on_asked(check_wanted& asked);
   void remove(monitor_number number);
   void stop();
 
@@ -158,6 +159,12 @@ void shard_state::on_moved(const monitor_moved& moved) {
   }
 }
 
+void shard_state::on_asked(check_wanted& asked) {
+  const auto found = monitors.find(asked.number);
+  if (found == monitors.end()) return asked.answer(check_wanted::not_here());
+  self->send(found->second, std::move(asked));
+}
+
 void shard_state::remove(monitor_number number) {
   const auto found = monitors.find(number);
   if (found == monitors.end()) return;
@@ -201,10 +208,7 @@ shard_actor::behavior_type shard_behavior(
       [self](monitor_revised& revised) { self->state.on_revised(revised); },
       [self](const monitor_moved& moved) { self->state.on_moved(moved); },
       [self](const outage_followed& done) { self->state.trackers->on_followed(done); },
-      [self](check_wanted& asked) {
-        const auto found = self->state.monitors.find(asked.number);
-        if (found != self->state.monitors.end()) self->send(found->second, std::move(asked));
-      },
+      [self](check_wanted& asked) { self->state.on_asked(asked); },
       [self](const monitor_removed& removed) { self->state.remove(removed.number); },
       [self](const stop_shard&) { self->state.stop(); },
   };

@@ -1,5 +1,6 @@
 #include "actors/shard/shard_supervisor.hpp"
 
+#include <algorithm>
 #include <memory>
 #include <optional>
 #include <unordered_map>
@@ -12,6 +13,8 @@
 
 namespace statushive::actors {
 namespace {
+
+constexpr size_t early_checks_max = 1024;
 
 /// The shard of which an event tells; nothing for one that tells of all or of none.
 std::optional<shard_number> shard_concerned(const event& e, uint16_t shard_count) {
@@ -53,15 +56,18 @@ struct supervisor_state {
   part being_read = part::nothing;
   bool should_read_everything = false;  ///< What is being read is out of date.
   std::vector<waiting_event> waiting;   ///< For what is being read.
+  uint64_t followed = 0;                ///< The index of the latest events or state that came.
+  std::vector<check_wanted> early;      ///< Asked for by somebody who knows a later state.
 
   void read_everything();
   void on_applied(const events_applied& applied);
   void on_loaded(result<node_assignment>& loaded);
-  void on_asked(const check_wanted& asked) { route(asked.id, UINT64_MAX, asked); }
+  void on_asked(check_wanted asked);
   void stop();
 
  private:
   void read_taken();
+  void pass_on_early();
   void read(part wanted);
   [[nodiscard]] bool is_being_read(const event& e) const;
   void install(node_assignment& assignment, part loaded);
@@ -121,7 +127,25 @@ void supervisor_state::on_applied(const events_applied& applied) {
     waiting.clear();
     should_read_everything = true;
   }
+  followed = applied.index;
   read_taken();
+  pass_on_early();
+}
+
+void supervisor_state::on_asked(check_wanted asked) {
+  if (being_read == part::nothing && asked.revision <= followed) {
+    const auto found = shards.find(shard_of(asked.id, shard_count));
+    if (found == shards.end()) return asked.answer(check_wanted::not_here());
+    return self->send(found->second.handle, std::move(asked));
+  }
+  if (early.size() < early_checks_max) return early.push_back(std::move(asked));
+  node_counters::add(environment.shards->counters->checks_refused);
+  asked.answer(error(errc::unavailable, "queue_full", "That node is behind the others."));
+}
+
+void supervisor_state::pass_on_early() {
+  for (auto& asked : std::exchange(early, {}))
+    on_asked(std::move(asked));
 }
 
 void supervisor_state::on_loaded(result<node_assignment>& loaded) {
@@ -137,7 +161,9 @@ void supervisor_state::on_loaded(result<node_assignment>& loaded) {
   install(*loaded, what);
   arriving.clear();
   replay(std::exchange(waiting, {}), loaded->index);
+  if (what == part::everything) followed = std::max(followed, loaded->index);
   read_taken();
+  pass_on_early();
 }
 
 /// The rows were read while these events came, so they may be newer than most of them. Of a
@@ -280,7 +306,7 @@ shard_supervisor_actor::behavior_type supervisor(
       [self](const state_reset&) { self->state.read_everything(); },
       [self](const events_applied& applied) { self->state.on_applied(applied); },
       [self](const assignment_loaded& loaded) { self->state.on_loaded(*loaded.assignment); },
-      [self](const check_wanted& asked) { self->state.on_asked(asked); },
+      [self](check_wanted& asked) { self->state.on_asked(std::move(asked)); },
       [self](const stop_shard&) { self->state.stop(); },
   };
 }

@@ -136,7 +136,7 @@ class monitoring::implementation {
   }
   void check_now(const monitor& subject, reply<heartbeat> answer) {
     caf::anon_send(node_->supervisor(),
-                   check_wanted{subject.id, subject.number, std::move(answer)});
+                   check_wanted{subject.id, subject.number, subject.revision, std::move(answer)});
   }
   result<public_page> view_draft(const status_page& draft) const {
     return builder_->view_draft(draft);

@@ -135,6 +135,7 @@ class fake_state final : public actors::transition_log, public actors::assignmen
   void displace(const monitor_id& id, monitor_state to);
   void displace(const shard& row) { shards_.at(row.number.value()) = row; }
   [[nodiscard]] const shard& row(uint16_t number) const { return shards_.at(number); }
+  [[nodiscard]] uint64_t index() const { return index_; }
   [[nodiscard]] uint16_t shard_count() const { return settings_.shard_count; }
 
  private:

@@ -101,8 +101,9 @@ void control_vantage_gateway::check_now(const caller& who, const monitor_id& id,
                  names.of(owner) + " has not checked it: " + beat.failure().message()));
   };
   if (peers_ == nullptr || *owner == self_) return services_.hooks->check_now(*subject, show);
+  // A check of the former target may have to end first.
   peers_->ask(*owner, cluster::question::check_now, encode(*subject),
-              subject->spec.timeout + load_patience, [show](const result<std::string>& said) {
+              2 * subject->spec.timeout + load_patience, [show](const result<std::string>& said) {
                 show(said ? decode<heartbeat>(*said) : said.failure());
               });
 }
