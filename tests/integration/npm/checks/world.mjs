@@ -78,7 +78,8 @@ async function startDistribution(rig) {
 const head = (lines = '') => `HTTP/1.1 200 OK\r\n${lines}${lines && '\r\n'}\r\n`;
 const bomb = zlib.gzipSync(Buffer.alloc(200e6));
 const pour = (socket) => socket.write(Buffer.alloc(1 << 16, 'x'), (failed) => failed || setImmediate(pour, socket));
-const dribble = (socket, pieces, ms) => pieces.forEach((one, at) => setTimeout(() => socket.write(one), (at + 1) * ms).unref());
+// One timer after the other: those of different lengths may overtake each other on a busy machine.
+const dribble = (socket, [piece, ...rest], ms) => piece && setTimeout(() => socket.write(piece, () => dribble(socket, rest, ms)), ms).unref();
 
 /// By the request's path.
 const oddAnswers = {
@@ -112,7 +113,9 @@ function startOwn(rig) {
     socket.pipe(onward).pipe(socket);
   }, 700)));
   tls.createServer({...pem(rig, 'www'), requestCert: true}).listen(448).unref();
-  http2.createServer((_, answer) => answer.writeHead(200, {'Content-Length': 100}).write('short', () => answer.stream.close())).listen(84).unref();
+  // The answer to a ping shows that the client has read the head.
+  http2.createServer(({stream}, answer) => answer.writeHead(200, {'Content-Length': 100})
+    .write('short', () => stream.session?.ping(() => stream.close()))).listen(84).unref();
   listen(143, (socket) => socket.once('data', (text) => /STARTTLS/.test(text) &&
     socket.write('a OK Begin\r\n', () => new tls.TLSSocket(socket, {isServer: true, ...pem(rig, 'www')}).on('error', () => {}))).write('* OK Ready\r\n'));
   listen(144, (socket) => socket.end('* BYE Too busy\r\n'));
