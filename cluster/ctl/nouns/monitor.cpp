@@ -37,6 +37,13 @@ std::vector<const field*> plain_fields() {
   return named_fields(monitor_spec::rows(), set_in_words);
 }
 
+/// `1m`; of a job when it is to push: `24h`, `30 2 * * *`.
+std::string schedule_of(const json::object& monitor) {
+  if (auto cron = text_of(monitor, "cron"); !cron.empty()) return cron;
+  const auto period = duration_of_seconds(monitor, "period_seconds");
+  return period.empty() ? duration_of_seconds(monitor, "interval_seconds") : period;
+}
+
 std::string render_list(const json::object& answer, timestamp now) {
   using enum table::alignment;
   table monitors({{"ID"},
@@ -48,8 +55,7 @@ std::string render_list(const json::object& answer, timestamp now) {
                   {"URL"}});
   for (const auto* monitor : objects_of(answer, "monitors")) {
     monitors.add({text_of(*monitor, "id"), text_of(*monitor, "name"), text_of(*monitor, "state"),
-                  duration_of_seconds(*monitor, "interval_seconds"),
-                  number_of(*monitor, "last_response_ms", "ms"),
+                  schedule_of(*monitor), number_of(*monitor, "last_response_ms", "ms"),
                   age_of_time(*monitor, "last_checked_at", now), text_of(*monitor, "url")});
   }
   return monitors.str();
@@ -104,9 +110,10 @@ std::string render_details(const json::object& answer) {
 /// What is now true of a monitor.
 std::string render_standing(const json::object& answer) {
   const auto& monitor = object_of(answer, "monitor");
-  const auto interval = duration_of_seconds(monitor, "interval_seconds");
-  const auto how = yes_or_no(monitor, "active") == "no" ? "paused" : "checked every " + interval;
-  return monitor_kind.named(answer) + " is " + how + "\n";
+  if (yes_or_no(monitor, "active") == "no") return monitor_kind.named(answer) + " is paused\n";
+  const auto* what = text_of(monitor, "type") == "push" ? " awaits a push" : " is checked";
+  const auto* when = text_of(monitor, "cron").empty() ? " every " : " at ";
+  return monitor_kind.named(answer) + what + when + printable(schedule_of(monitor)) + '\n';
 }
 
 struct list_arguments {

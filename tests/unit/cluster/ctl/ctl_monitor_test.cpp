@@ -31,6 +31,17 @@ BOOST_AUTO_TEST_CASE(a_monitor_is_paused_and_resumed) {
   BOOST_TEST(run("monitor pause") == 2);
 }
 
+BOOST_AUTO_TEST_CASE(of_a_job_it_says_when_that_is_to_push) {
+  const auto job = std::string(checked) + R"(,"type":"push")";
+  for (const auto& [more, when] : {std::pair{"", "every 4m10s"},
+                                   {R"(,"period_seconds":3600)", "every 1h"},
+                                   {R"(,"cron":"30 2 * * *")", "at 30 2 * * *"}}) {
+    answer(200, monitor("m1", job + more));
+    BOOST_TEST(run("monitor resume m1") == 0);
+    BOOST_TEST(out.str() == "monitor m1 \"Shop\" awaits a push " + std::string(when) + '\n');
+  }
+}
+
 BOOST_AUTO_TEST_CASE(of_several_monitors_a_failed_one_leaves_the_others_alone) {
   answer(200, monitor("m1", paused));
   answer(404, missing);
