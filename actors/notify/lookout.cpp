@@ -119,8 +119,8 @@ result<void> lookout::look_at_certificate(const monitor_id& of, const server_cer
 
 result<void> lookout::look_at_zones() {
   if (!cluster_.is_leader()) return {};
-  return visit_decoded(cluster_.view(), storage::table::rules, decode<notification_rule>,
-                       [&](const notification_rule& rule) {
+  return visit_decoded(cluster_.view(), storage::table_of<notification_rule_spec>,
+                       decode<notification_rule>, [&](const notification_rule& rule) {
                          if (rule.spec.quiet_hours.empty() || !is_time_zone(rule.spec.time_zone))
                            return true;
                          update_notification_rule change{rule.id, {}};

@@ -45,6 +45,8 @@ void add_member(CLI::App& to, const choose_verb& choose);
 void add_shard(CLI::App& to, const choose_verb& choose);
 void add_monitor(CLI::App& to, const choose_verb& choose);
 void add_incident(CLI::App& to, const choose_verb& choose);
+/// `incident-template` for `incident template`.
+[[nodiscard]] std::string command_of(std::string_view noun);
 /// A noun for each kind of owned_specs.
 void add_owned_nouns(CLI::App& to, const choose_verb& choose);
 /// Also the verbs that channels have beside those of all owned nouns.

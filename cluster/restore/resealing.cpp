@@ -47,7 +47,7 @@ result<std::string> resealing::of(storage::table rows, std::string_view key,
                                   std::string_view value) const {
   if (rows == storage::table::users) return resealed<user>(value, *this);
   if (rows == storage::table::monitors) return resealed<monitor>(value, *this);
-  if (rows == storage::table::channels) return resealed<channel>(value, *this);
+  if (rows == storage::table_of<channel_spec>) return resealed<channel>(value, *this);
   if (rows != storage::table::meta || !key.starts_with(meta_key(storage::meta_row::token_key)))
     return std::string(value);
   const auto old = from.open(value);

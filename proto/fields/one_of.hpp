@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <cstddef>
 #include <span>
@@ -54,10 +55,12 @@ template <class Variant, auto Member>
 
 /// All alternatives of a variant, by their index in it.
 template <size_t N>
-[[nodiscard]] consteval std::array<alternative, N> in_order(const alternative (&given)[N]) {
+[[nodiscard]] consteval std::array<alternative, N> in_order(
+    const std::array<alternative, N>& given) {
   std::array<alternative, N> ordered{};
   for (const auto& one : given) {
     if (ordered[one.index].rows != nullptr) throw "an alternative twice";
+    if (std::ranges::count(given, one.number, &alternative::number) > 1) throw "a number twice";
     ordered[one.index] = one;
   }
   return ordered;

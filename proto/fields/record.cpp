@@ -1,5 +1,7 @@
 #include "proto/fields/record.hpp"
 
+#include <bit>
+
 #include <google/protobuf/io/coded_stream.h>
 #include <google/protobuf/wire_format_lite.h>
 
@@ -22,6 +24,11 @@ wire_type wire_type_of(const member_type& type) {
   return WireFormatLite::WIRETYPE_LENGTH_DELIMITED;
 }
 
+/// Of a set of rows as record::telling has them.
+const row& first_of(uint64_t set, const record& about) {
+  return about.rows()[about.by_number()[static_cast<size_t>(std::countr_zero(set))]];
+}
+
 /// Writes the fields of one message.
 class field_writer {
  public:
@@ -31,16 +38,11 @@ class field_writer {
   }
 
   void write_record(const record& about, const void* value) {
-    for (const auto i : about.by_number()) {
-      const auto& row = about.rows()[i];
-      const auto* member = row.in(value);
-      const bool is_usual = row.options.how == storing::unless_default &&
-                            row.where.type->is_equal(member, row.in(about.usual()));
-      if (!is_usual) {
-        write(row.number, *row.where.type, member,
-              row.options.how == storing::unless_default ? emptiness::is_a_value
-                                                         : emptiness::is_absence);
-      }
+    for (auto left = about.telling(value); left != 0; left &= left - 1) {
+      const auto& row = first_of(left, about);
+      write(row.number, *row.where.type, row.in(value),
+            row.options.how == storing::unless_default ? emptiness::is_a_value
+                                                       : emptiness::is_absence);
     }
   }
 
@@ -135,7 +137,7 @@ class field_writer {
     CodedOutputStream::WriteLittleEndian64ToArray(value, space_for(sizeof value));
     size_ += sizeof value;
   }
-  void varint(uint64_t value) {
+  [[gnu::always_inline]] void varint(uint64_t value) {
     constexpr size_t longest = 10;
     auto* const start = space_for(longest);
     size_ += static_cast<size_t>(CodedOutputStream::WriteVarint64ToArray(value, start) - start);
@@ -194,15 +196,16 @@ class field_reader {
         if (auto read = read_other(about, value, tag, seen); !read) return read;
         continue;
       }
-      seen |= uint64_t{1} << order[next];
+      seen |= uint64_t{1} << next;
       if (auto read = read_field(about, *row.where.type, row.where.in(value), tag); !read)
         return read;
       if (!is_readable(row, value)) return corrupt(about.name());
     }
     if (!from_.ConsumedEntireMessage()) return corrupt(about.name());
-    for (size_t i = 0; i < rows.size(); ++i) {
-      if ((seen >> i & 1) != 0 || rows[i].options.how != storing::plainly) continue;
-      if (auto absent = set_absent(about, rows[i], value); !absent) return absent;
+    for (auto left = about.telling(value) & ~seen; left != 0; left &= left - 1) {
+      const auto& row = first_of(left, about);
+      if (row.options.how != storing::plainly) continue;
+      if (auto absent = set_absent(about, row, value); !absent) return absent;
     }
     return about.is_sound(value) ? result<void>() : corrupt(about.name());
   }
@@ -233,7 +236,7 @@ class field_reader {
   result<void> read_other(const record& about, void* value, uint32_t tag, uint64_t& seen) {
     const auto number = static_cast<uint32_t>(WireFormatLite::GetTagFieldNumber(tag));
     for (size_t i = 0; i < about.rows().size(); ++i) {
-      const auto& row = about.rows()[i];
+      const auto& row = about.rows()[about.by_number()[i]];
       if (row.where.type->kind != member_kind::one_of) continue;
       const auto all = row.where.type->alternatives();
       const auto found = std::ranges::find(all, number, &alternative::number);

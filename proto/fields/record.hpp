@@ -6,9 +6,10 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "proto/fields/json_writer.hpp"
-#include "proto/fields/member_type.hpp"
+#include "proto/fields/member_type_of.hpp"
 
 namespace statushive {
 
@@ -56,6 +57,11 @@ struct row {
   [[nodiscard]] const void* in(const void* record) const {
     return where.in(const_cast<void*>(record));
   }
+  /// False: bytes without the member say the same.
+  [[nodiscard, gnu::always_inline]] bool is_telling(const void* record, const void* usual) const {
+    return options.how == storing::unless_default ? !where.type->is_equal(in(record), in(usual))
+                                                  : !where.type->is_empty(in(record));
+  }
 };
 
 /// What errors call a record: `"monitor"` as a template's argument.
@@ -91,6 +97,9 @@ struct completed_rows {
   }
 };
 
+template <const auto& Rows>
+inline constexpr completed_rows<std::size(Rows)> table_of_rows(Rows);
+
 template <auto... Members>
 inline constexpr auto numbered_rows = [] {
   std::array<row, sizeof...(Members)> rows{row{0, at<Members>}...};
@@ -112,9 +121,10 @@ class record {
   /// `record::of<monitor_spec, spec_rows, "monitor">()`.
   template <class T, const auto& Rows, record_name Name>
   [[nodiscard]] static const record& of() {
-    static constexpr detail::completed_rows<std::size(Rows)> table(Rows);
-    static constexpr record all(Name.text, table.rows, table.by_number, usual_of<T>,
-                                is_sound_of<T>);
+    static_assert(std::size(Rows) <= 64, "a set of rows is one number");
+    constexpr auto& table = detail::table_of_rows<Rows>;
+    static constexpr record all(Name.text, table.rows, table.by_number, usual_of<T>, is_sound_of<T>,
+                                telling_of<T, table>);
     return all;
   }
 
@@ -134,8 +144,19 @@ class record {
   /// What the struct's own `bool is_sound() const` says, if it has one: records for which it is
   /// false do not decode.
   [[nodiscard]] bool is_sound(const void* value) const { return is_sound_(value); }
+  /// Bit i: whether the row by_number()[i] is_telling. Most rows of a large record are not.
+  [[nodiscard]] uint64_t telling(const void* value) const { return telling_(value); }
 
  private:
+  /// Row by row at compile time, so that the optimiser makes a comparison of each.
+  template <class T, const auto& Table>
+  static uint64_t telling_of(const void* value) {
+    const auto* usual = usual_of<T>();
+    return [&]<size_t... I>(std::index_sequence<I...>) {
+      return ((uint64_t{Table.rows[Table.by_number[I]].is_telling(value, usual)} << I) | ... | 0U);
+    }
+    (std::make_index_sequence<Table.rows.size()>());
+  }
   template <class T>
   static const void* usual_of() {
     static const T value{};
@@ -152,14 +173,20 @@ class record {
 
   constexpr record(std::string_view name, std::span<const row> rows,
                    std::span<const uint8_t> by_number, const void* (*make_usual)(),
-                   bool (*check)(const void*))
-      : name_(name), rows_(rows), by_number_(by_number), usual_(make_usual), is_sound_(check) {}
+                   bool (*check)(const void*), uint64_t (*find_telling)(const void*))
+      : name_(name),
+        rows_(rows),
+        by_number_(by_number),
+        usual_(make_usual),
+        is_sound_(check),
+        telling_(find_telling) {}
 
   std::string_view name_;
   std::span<const row> rows_;
   std::span<const uint8_t> by_number_;
   const void* (*usual_)();
   bool (*is_sound_)(const void* value);
+  uint64_t (*telling_)(const void* value);
 };
 
 template <class T>
@@ -199,9 +226,9 @@ template <is_record T>
 /// are out of their member's range or no value of its enum.
 template <is_record T>
 [[nodiscard]] result<T> decode(std::string_view bytes) {
-  T value{};
-  auto read = detail::decode_into(T::rows(), &value, bytes, unknown_fields::are_skipped);
-  if (!read) return read.failure();
+  result<T> value(std::in_place);
+  auto read = detail::decode_into(T::rows(), &*value, bytes, unknown_fields::are_skipped);
+  if (!read) value = read.failure();
   return value;
 }
 

@@ -32,8 +32,8 @@ size_t monitors_of_incident(const command_body& body) {
   return change != nullptr && change->patch.monitors ? change->patch.monitors->size() : 0;
 }
 
-/// Numbers are stored; never change one.
-constexpr auto bodies = in_order({
+/// Numbers are stored; never change one. Those that are missing here are owned_numbers.
+constexpr auto own_bodies = std::to_array({
     alternative_of<command_body, bootstrap_cluster>(16, "bootstrap_cluster"),
     alternative_of<command_body, announce_member>(17, "announce_member"),
     alternative_of<command_body, change_settings>(18, "change_settings"),
@@ -57,9 +57,6 @@ constexpr auto bodies = in_order({
     alternative_of<command_body, delete_incident>(36, "delete_incident"),
     alternative_of<command_body, add_incident_update>(37, "add_incident_update"),
     alternative_of<command_body, follow_transition>(38, "follow_transition"),
-    alternative_of<command_body, create_incident_template>(39, "create_incident_template"),
-    alternative_of<command_body, update_incident_template>(40, "update_incident_template"),
-    alternative_of<command_body, delete_incident_template>(41, "delete_incident_template"),
     alternative_of<command_body, create_status_page>(42, "create_status_page"),
     alternative_of<command_body, update_status_page>(43, "update_status_page"),
     alternative_of<command_body, delete_status_page>(44, "delete_status_page"),
@@ -70,15 +67,6 @@ constexpr auto bodies = in_order({
     alternative_of<command_body, remove_member>(49, "remove_member", several_nodes),
     alternative_of<command_body, assign_shards>(50, "assign_shards", several_nodes),
     alternative_of<command_body, raise_feature_level>(51, "raise_feature_level", several_nodes),
-    alternative_of<command_body, create_channel>(52, "create_channel", notifications),
-    alternative_of<command_body, update_channel>(53, "update_channel", notifications),
-    alternative_of<command_body, delete_channel>(54, "delete_channel", notifications),
-    alternative_of<command_body, create_notification_rule>(55, "create_notification_rule",
-                                                           notifications),
-    alternative_of<command_body, update_notification_rule>(56, "update_notification_rule",
-                                                           notifications),
-    alternative_of<command_body, delete_notification_rule>(57, "delete_notification_rule",
-                                                           notifications),
     alternative_of<command_body, test_channel>(58, "test_channel", notifications),
     alternative_of<command_body, retry_notification>(59, "retry_notification", notifications),
     alternative_of<command_body, claim_notifications>(60, "claim_notifications", notifications),
@@ -91,6 +79,17 @@ constexpr auto bodies = in_order({
     alternative_of<command_body, record_push>(67, "record_push", all_checks_level),
     alternative_of<command_body, set_second_factor>(68, "set_second_factor", second_factors),
 });
+
+constexpr auto bodies = in_order(owned_specs::extend(own_bodies, []<class Spec>() {
+  const auto& names = command_names_of<Spec>;
+  const auto& stored = Spec::kind.stored;
+  return std::array{alternative_of<command_body, create_owned<Spec>>(
+                        stored.command, names[0].view(), stored.since_level),
+                    alternative_of<command_body, update_owned<Spec>>(
+                        stored.command + 1, names[1].view(), stored.since_level),
+                    alternative_of<command_body, delete_owned<Spec>>(
+                        stored.command + 2, names[2].view(), stored.since_level)};
+}));
 
 /// A value that is younger than its row.
 bool has_later_choice(const command_body& body) {
@@ -171,15 +170,6 @@ const record& follow_transition::rows() {
                           &follow_transition::version, &follow_transition::incident,
                           &follow_transition::update>();
 }
-const record& idempotency::rows() {
-  return record::numbered<"idempotency", &idempotency::key, &idempotency::route,
-                          &idempotency::body_hash>();
-}
-const record& idempotency_record::rows() {
-  return record::numbered<"idempotency record", &idempotency_record::route,
-                          &idempotency_record::body_hash, &idempotency_record::resource_id,
-                          &idempotency_record::expires_at>();
-}
 
 std::span<const alternative> command_body::alternatives() {
   return bodies;
@@ -204,11 +194,6 @@ uint32_t required_feature_level(const command_body& body) {
   return std::max({there.since_level, detail::level_needed(there.rows(), there.in(&body)),
                    monitors_of_incident(body) > incident_monitors_of_older_max ? merging : 1,
                    has_later_choice(body) ? all_checks_level : 1});
-}
-
-bool is_idempotency_key(std::string_view text) {
-  return !text.empty() && text.size() <= idempotency_key_bytes_max &&
-         std::ranges::all_of(text, [](char c) { return c >= ' ' && c <= '~'; });
 }
 
 }  // namespace statushive

@@ -10,11 +10,11 @@
 #include "proto/model/api_key.hpp"
 #include "proto/model/checks/push.hpp"
 #include "proto/model/cluster_command.hpp"
+#include "proto/model/idempotency.hpp"
 #include "proto/model/incident.hpp"
-#include "proto/model/incident_template.hpp"
 #include "proto/model/monitor.hpp"
 #include "proto/model/notifications/notification_command.hpp"
-#include "proto/model/notifications/notification_rule.hpp"
+#include "proto/model/owned_specs.hpp"
 #include "proto/model/settings.hpp"
 #include "proto/model/status_page.hpp"
 #include "proto/model/user.hpp"
@@ -225,18 +225,16 @@ using create_notification_rule = create_owned<notification_rule_spec>;
 using update_notification_rule = update_owned<notification_rule_spec>;
 using delete_notification_rule = delete_owned<notification_rule_spec>;
 
-using command_variant = std::variant<
+using command_variant = owned_specs::commands_and<
     bootstrap_cluster, announce_member, change_settings, open_session, refresh_session,
     create_monitor, update_monitor, delete_monitor, record_transition, end_sessions, create_user,
     update_user, delete_user, change_password, create_api_key, delete_api_key, update_settings,
     sweep_account, create_incident, update_incident, delete_incident, add_incident_update,
-    follow_transition, create_incident_template, update_incident_template, delete_incident_template,
-    create_status_page, update_status_page, delete_status_page, install_authority,
-    create_join_token, admit_member, update_member, remove_member, assign_shards,
-    raise_feature_level, create_channel, update_channel, delete_channel, create_notification_rule,
-    update_notification_rule, delete_notification_rule, test_channel, retry_notification,
-    claim_notifications, record_deliveries, review_alerts, acknowledge_alert, report_trouble,
-    change_subscription, merge_incidents, record_push, set_second_factor>;
+    follow_transition, create_status_page, update_status_page, delete_status_page,
+    install_authority, create_join_token, admit_member, update_member, remove_member, assign_shards,
+    raise_feature_level, test_channel, retry_notification, claim_notifications, record_deliveries,
+    review_alerts, acknowledge_alert, report_trouble, change_subscription, merge_incidents,
+    record_push, set_second_factor>;
 struct command_body : command_variant {
   using command_variant::variant;
   // Made once, in the source: there are many alternatives, and whoever copies a command would make
@@ -250,32 +248,6 @@ struct command_body : command_variant {
   /// How each is stored and called, in the variant's order.
   [[nodiscard]] static std::span<const alternative> alternatives();
   friend bool operator==(const command_body& one, const command_body& other);
-};
-
-/// Makes a creation happen once, however often its caller asks: within idempotency_life of command
-/// time the account's same key gives the same resource, if route and body are the same.
-struct idempotency {
-  std::string key;        ///< 1 to idempotency_key_bytes_max printable ASCII characters.
-  std::string route;      ///< `POST /api/monitors`
-  std::string body_hash;  ///< 32 bytes, keyed: bodies hold passwords.
-  static const record& rows();
-  friend bool operator==(const idempotency&, const idempotency&) = default;
-};
-
-inline constexpr size_t idempotency_key_bytes_max = 255;
-/// Whether the text can be one.
-[[nodiscard]] bool is_idempotency_key(std::string_view text);
-inline constexpr std::chrono::hours idempotency_life{24};
-inline constexpr uint32_t idempotency_keys_per_account_max = 10'000;
-
-/// What an idempotency key was used for.
-struct idempotency_record {
-  std::string route;
-  std::string body_hash;
-  std::string resource_id;  ///< 16 raw bytes.
-  timestamp expires_at;
-  static const record& rows();
-  friend bool operator==(const idempotency_record&, const idempotency_record&) = default;
 };
 
 /// One change of the replicated state, with everything in it that `apply` may use: no clock, no

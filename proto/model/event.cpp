@@ -12,7 +12,7 @@ constexpr row event_rows[] = {
 };
 
 /// Numbers are stored; never change one.
-constexpr auto bodies = in_order({
+constexpr auto bodies = in_order(std::to_array({
     alternative_of<event_body, &monitor_created::monitor>(16, "monitor_created"),
     alternative_of<event_body, &monitor_updated::monitor>(17, "monitor_updated"),
     alternative_of<event_body, monitor_deleted>(18, "monitor_deleted"),
@@ -27,7 +27,7 @@ constexpr auto bodies = in_order({
     alternative_of<event_body, &status_page_updated::page>(27, "status_page_updated"),
     alternative_of<event_body, status_page_deleted>(28, "status_page_deleted"),
     alternative_of<event_body, member_removed>(29, "member_removed"),
-});
+}));
 
 }  // namespace
 

@@ -57,32 +57,4 @@ const record& incident_template_spec::rows() {
   return record::of<incident_template_spec, spec_rows, "incident template">();
 }
 
-const owned_kind& incident_template_spec::kind() {
-  static constexpr owned_kind about{
-      .noun = "incident template",
-      .collection = "/api/incident-templates",
-      .one = "incident_template",
-      .many = "incident_templates",
-      .full = "too_many_incident_templates",
-      .per_account_max = 200,
-      .example = R"({"name":"Payments","title":"Payments fail"})",
-      .columns = "name status severity title",
-      .effect = "makes incidents",
-      .group = {"Incident templates", "Modèles d'incident"},
-      .lists = {"Lists the account's templates of incidents, by name.",
-                "Énumère les modèles d'incident du compte, par nom."},
-      .creates = {"Creates a template: the words of an incident before it happens.",
-                  "Crée un modèle : les mots d'un incident avant qu'il ne survienne."},
-      .shows = {"Shows a template.", "Affiche un modèle."},
-      .updates = {"Changes a template, but no incident that was made from it.",
-                  "Modifie un modèle, mais aucun des incidents qui en sont issus."},
-      .deletes = {"Deletes a template, but no incident that was made from it.",
-                  "Supprime un modèle, mais aucun des incidents qui en sont issus."}};
-  return about;
-}
-
-result<void> validate(const incident_template_spec& spec) {
-  return check_ranges(spec);
-}
-
 }  // namespace statushive

@@ -5,6 +5,7 @@
 #include "proto/model/checks/accepted_statuses.hpp"
 #include "proto/model/checks/check_rows.hpp"
 #include "proto/model/checks/check_types.hpp"
+#include "proto/vocabulary/concatenated.hpp"
 
 namespace statushive {
 namespace {
@@ -191,11 +192,7 @@ constexpr row common_rows[] = {
                   "Si le moniteur est vérifié ; `false` le met en pause."}}},
 };
 
-constexpr auto spec_rows = [] {
-  std::array<row, std::size(common_rows) + check_rows.size()> all{};
-  std::ranges::copy(check_rows, std::ranges::copy(common_rows, all.begin()).out);
-  return all;
-}();
+constexpr auto spec_rows = concatenated(std::to_array(common_rows), check_rows);
 
 }  // namespace
 

@@ -1,7 +1,7 @@
 # The records as protoc makes them, for the tests that hold the rows against the .proto files.
 add_library(proto_wire STATIC EXCLUDE_FROM_ALL account.proto user.proto heartbeat.proto monitor.proto cluster.proto
                               command.proto event.proto transition.proto incident.proto status_page.proto
-                              notification.proto)
+                              notification.proto owned.proto)
 protobuf_generate(TARGET proto_wire LANGUAGE cpp PROTOC_OUT_DIR ${CMAKE_CURRENT_BINARY_DIR})
 target_include_directories(proto_wire SYSTEM PUBLIC ${CMAKE_CURRENT_BINARY_DIR})
 target_link_libraries(proto_wire PUBLIC protobuf::libprotobuf statushive_flags)

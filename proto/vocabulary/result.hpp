@@ -16,6 +16,8 @@ class [[nodiscard]] result {
   using value_type = T;
 
   result(T value) : state_(std::in_place_index<0>, std::move(value)) {}
+  /// A value with its defaults, to be filled where it stays.
+  explicit result(std::in_place_t /*tag*/) : state_(std::in_place_index<0>) {}
   result(error failure) : state_(std::in_place_index<1>, std::move(failure)) {}
 
   [[nodiscard]] bool has_value() const { return state_.index() == 0; }

@@ -71,7 +71,7 @@ std::vector<translation> french_texts() {
     all.insert(all.end(), part.begin(), part.end());
   }
   owned_specs::each([&]<class Spec>() {
-    const auto& kind = Spec::kind();
+    const auto& kind = Spec::kind;
     all.insert(all.end(),
                {kind.group, kind.lists, kind.creates, kind.shows, kind.updates, kind.deletes});
   });

@@ -43,7 +43,7 @@ void unsubscribe(notification_gateway& gateway, const api_request& request, cons
 
 std::vector<api_route> notification_routes(notification_gateway& gateway) {
   using enum http::method;
-  const auto channels = channel_spec::kind().group.english;
+  const auto channels = channel_spec::kind.group.english;
   return {
       {.about = {.method = get,
                  .pattern = "/api/channel-types",

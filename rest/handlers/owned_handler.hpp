@@ -19,7 +19,7 @@ template <owned_spec Spec>
 [[nodiscard]] std::vector<api_route> owned_routes(owned_gateway<Spec>& gateway) {
   using enum http::method;
   using resource = owned_resource<Spec>;
-  const auto& kind = Spec::kind();
+  const auto& kind = Spec::kind;
   const auto& one = one_owned_resource<Spec>();
   const auto fields = owned_fields<Spec>().fields();
   const std::string collection(kind.collection);
@@ -54,7 +54,7 @@ template <owned_spec Spec>
        .handler =
            [&gateway](const api_request& request, const answer& to) {
              constexpr auto describe = [](const resource& made) {
-               return created_in(std::string(Spec::kind().collection), made.id, made.revision);
+               return created_in(std::string(Spec::kind.collection), made.id, made.revision);
              };
              gateway.create(
                  request.who, owned_fields<Spec>().take(request.body).applied_to({}),

@@ -10,6 +10,7 @@
 #include "proto/fields/optional_values.hpp"
 #include "proto/model/account.hpp"
 #include "proto/model/member.hpp"
+#include "proto/model/owned_specs.hpp"
 #include "proto/model/shard.hpp"
 #include "rest/json/api_key_fields.hpp"
 #include "rest/json/incident_fields.hpp"
@@ -28,50 +29,20 @@ using enum field_use;
 using record = shown_audit_record;
 
 /// The commands that leave a record.
-constexpr auto actions = std::to_array<std::string_view>({"create_monitor",
-                                                          "update_monitor",
-                                                          "delete_monitor",
-                                                          "create_user",
-                                                          "update_user",
-                                                          "delete_user",
-                                                          "change_password",
-                                                          "set_second_factor",
-                                                          "create_api_key",
-                                                          "delete_api_key",
-                                                          "open_session",
-                                                          "refresh_session",
-                                                          "end_sessions",
-                                                          "change_settings",
-                                                          "update_settings",
-                                                          "sweep_account",
-                                                          "announce_member",
-                                                          "install_authority",
-                                                          "create_join_token",
-                                                          "admit_member",
-                                                          "update_member",
-                                                          "remove_member",
-                                                          "assign_shards",
-                                                          "raise_feature_level",
-                                                          "bootstrap_cluster",
-                                                          "create_incident",
-                                                          "update_incident",
-                                                          "delete_incident",
-                                                          "merge_incidents",
-                                                          "add_incident_update",
-                                                          "follow_transition",
-                                                          "create_incident_template",
-                                                          "update_incident_template",
-                                                          "delete_incident_template",
-                                                          "create_status_page",
-                                                          "update_status_page",
-                                                          "delete_status_page",
-                                                          "create_channel",
-                                                          "update_channel",
-                                                          "delete_channel",
-                                                          "create_notification_rule",
-                                                          "update_notification_rule",
-                                                          "delete_notification_rule",
-                                                          "acknowledge_alert"});
+constexpr auto own_actions = std::to_array<std::string_view>(
+    {"create_monitor",     "update_monitor",      "delete_monitor",    "create_user",
+     "update_user",        "delete_user",         "change_password",   "set_second_factor",
+     "create_api_key",     "delete_api_key",      "open_session",      "refresh_session",
+     "end_sessions",       "change_settings",     "update_settings",   "sweep_account",
+     "announce_member",    "install_authority",   "create_join_token", "admit_member",
+     "update_member",      "remove_member",       "assign_shards",     "raise_feature_level",
+     "bootstrap_cluster",  "create_incident",     "update_incident",   "delete_incident",
+     "merge_incidents",    "add_incident_update", "follow_transition", "create_status_page",
+     "update_status_page", "delete_status_page",  "acknowledge_alert"});
+constexpr auto actions = owned_specs::extend(own_actions, []<class Spec>() {
+  const auto& names = command_names_of<Spec>;
+  return std::array{names[0].view(), names[1].view(), names[2].view()};
+});
 constexpr int64_t resource_id_characters_max = 64;
 constexpr int64_t source_address_characters_max = 64;
 
@@ -147,7 +118,7 @@ shown_api_key without_token(const api_key& row) {
   return {row, {}};
 }
 
-constexpr auto kinds = std::to_array<audited_kind>({
+constexpr auto own_kinds = std::to_array<audited_kind>({
     {"monitor", show_decoded<decode<monitor>, monitor_resource, unchecked>},
     {"user", show_decoded<decode<profile>, user_resource>},
     {"api_key", show_decoded<decode<api_key>, api_key_resource, without_token>},
@@ -156,13 +127,12 @@ constexpr auto kinds = std::to_array<audited_kind>({
     {"settings", show_decoded<decode<settings>, settings_resource>},
     {"member", show_decoded<decode<member>, member_row_resource>},
     {"incident", show_decoded<decode<incident>, incident_resource, without_updates>},
-    {"incident_template",
-     show_decoded<decode<incident_template>, owned_fields<incident_template_spec>>},
     {"status_page", show_decoded<decode<status_page>, status_page_resource>},
-    {"channel", show_decoded<decode<channel>, owned_fields<channel_spec>>},
-    {"notification_rule",
-     show_decoded<decode<notification_rule>, owned_fields<notification_rule_spec>>},
     {"cluster", show_decoded<decode<settings>, settings_resource>},
+});
+constexpr auto kinds = owned_specs::extend(own_kinds, []<class Spec>() {
+  return std::array{
+      audited_kind{Spec::kind.one, show_decoded<decode<owned_resource<Spec>>, owned_fields<Spec>>}};
 });
 
 constexpr auto kind_names = [] {

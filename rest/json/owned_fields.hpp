@@ -39,8 +39,7 @@ template <owned_spec Spec>
 template <owned_spec Spec>
 [[nodiscard]] const resource<owned_resource<Spec>>& one_owned_resource() {
   static const resource_field<owned_resource<Spec>, nothing> table[] = {
-      object_field<owned_resource<Spec>, owned_fields<Spec>>(Spec::kind().one,
-                                                             "It, as it is now.")};
+      object_field<owned_resource<Spec>, owned_fields<Spec>>(Spec::kind.one, "It, as it is now.")};
   static const resource<owned_resource<Spec>> all(table);
   return all;
 }
@@ -50,7 +49,7 @@ template <owned_spec Spec>
 [[nodiscard]] const resource<owned_list<Spec>>& owned_list_resource() {
   static const resource_field<owned_list<Spec>, nothing> table[] = {
       list_field<owned_list<Spec>, owned_fields<Spec>, &owned_list<Spec>::resources>(
-          Spec::kind().many, "The account's, by name, then id.", owned_list_limit_max),
+          Spec::kind.many, "The account's, by name, then id.", owned_list_limit_max),
       total_field<owned_list<Spec>, &owned_list<Spec>::total>()};
   static const resource<owned_list<Spec>> all(table);
   return all;

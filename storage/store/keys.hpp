@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "proto/model/incident.hpp"
+#include "proto/model/owned_resource.hpp"
 #include "proto/vocabulary/ids.hpp"
 #include "proto/vocabulary/time.hpp"
 #include "storage/database/generation.hpp"
@@ -64,8 +65,6 @@ namespace statushive::storage {
 //   57 incident_counts         account                              number(4) for each status
 //   58 outages                 monitor                              version(8) | phase(1) | incident
 //   59 automatic_incidents     open(1) | incident                   monitor whose outage names it
-//   5a incident_templates      template                             IncidentTemplate
-//   5b templates_by_name       account | name 00 | template         empty; the order of lists
 //   60 status_pages            page                                 StatusPage
 //   61 status_pages_by_name    account | name 00 | page             empty; the order of lists
 //   62 status_pages_by_slug    slug                                 page
@@ -73,12 +72,8 @@ namespace statushive::storage {
 //   64 status_pages_by_monitor monitor | page                       empty
 //   65 status_page_counts      account                              pages(4)
 //   66 loose_ends              account | kind(1) | monitor or page  empty; deleted, and still named
-//   70 channels                channel                              Channel
-//   71 channels_by_name        account | name 00 | channel          empty
 //   72 channel_counts          account                              channels(4)
 //   73 channel_states          channel                              ChannelState
-//   74 rules                   rule                                 NotificationRule
-//   75 rules_by_name           account | name 00 | rule             empty
 //   76 alerts                  account | subject                    Alert
 //   77 reviews                 due(8) | review_kind(1) | id | more  empty (a bounded_table)
 //   78 notifications           notification                         Notification
@@ -86,6 +81,10 @@ namespace statushive::storage {
 //   7a notifications_by_expiry expires_at(8) | account | notification empty (a bounded_table); the finished ones
 //   7b outbox                  channel | rank(1) | notification      OutboxEntry; those that wait
 //   7c subscribers             page | subscriber                    Subscriber
+//
+// Each kind of owned resource names its two tables itself (owned_numbers): 5a and 5b, 70 and 71, 74 and 75.
+//   table_of                   resource                             Owned
+//   table_by_name_of           account | name 00 | resource         empty; the order of lists
 // clang-format on
 
 enum class table : uint8_t {
@@ -129,8 +128,6 @@ enum class table : uint8_t {
   incident_counts = 0x57,
   outages = 0x58,
   automatic_incidents = 0x59,
-  incident_templates = 0x5a,
-  templates_by_name = 0x5b,
   status_pages = 0x60,
   status_pages_by_name = 0x61,
   status_pages_by_slug = 0x62,
@@ -138,12 +135,8 @@ enum class table : uint8_t {
   status_pages_by_monitor = 0x64,
   status_page_counts = 0x65,
   loose_ends = 0x66,
-  channels = 0x70,
-  channels_by_name = 0x71,
   channel_counts = 0x72,
   channel_states = 0x73,
-  rules = 0x74,
-  rules_by_name = 0x75,
   alerts = 0x76,
   reviews = 0x77,
   notifications = 0x78,
@@ -152,6 +145,11 @@ enum class table : uint8_t {
   outbox = 0x7b,
   subscribers = 0x7c,
 };
+
+template <owned_spec Spec>
+inline constexpr auto table_of = static_cast<table>(Spec::kind.stored.table);
+template <owned_spec Spec>
+inline constexpr auto table_by_name_of = static_cast<table>(Spec::kind.stored.table + 1);
 
 /// Rows of the table `meta`.
 enum class meta_row : uint8_t {

@@ -8,7 +8,6 @@
 #include "proto/model/command.hpp"
 #include "proto/model/event.hpp"
 #include "proto/model/incident.hpp"
-#include "proto/model/incident_template.hpp"
 #include "proto/model/member.hpp"
 #include "proto/model/monitor.hpp"
 #include "proto/model/notifications/alert.hpp"
@@ -56,9 +55,9 @@ bool is_meta(std::string_view key, std::string_view value) {
 }
 
 /// A record whose key is its own id, as a table's check.
-template <class Value, result<Value> (*Decode)(std::string_view)>
+template <class Value>
 bool is_own(std::string_view key, std::string_view value) {
-  return names(key, Decode(value));
+  return names(key, decode<Value>(value));
 }
 
 /// A name that ends with a zero, and an id.
@@ -87,25 +86,25 @@ struct checked_table {
   check holds;
 };
 
-constexpr std::array tables{
+constexpr std::array own_tables{
     checked_table{table::meta, "records of the cluster", is_meta},
-    checked_table{table::accounts, "accounts", is_own<account, decode<account>>},
-    checked_table{table::users, "users", is_own<user, decode<user>>},
+    checked_table{table::accounts, "accounts", is_own<account>},
+    checked_table{table::users, "users", is_own<user>},
     checked_table{table::users_by_email, "e-mail addresses of users",
                   [](std::string_view key, std::string_view value) {
                     return !key.empty() && value.size() == id_bytes;
                   }},
-    checked_table{table::sessions, "sessions", is_own<session, decode<session>>},
+    checked_table{table::sessions, "sessions", is_own<session>},
     checked_table{table::sessions_by_user, "sessions of users",
                   is_sized<2 * id_bytes + time_bytes, 0>},
     checked_table{table::sessions_by_expiry, "sessions by their end",
                   is_sized<time_bytes + id_bytes, 0>},
     checked_table{table::users_by_account, "users of accounts", is_sized<2 * id_bytes, 0>},
-    checked_table{table::api_keys, "API keys", is_own<api_key, decode<api_key>>},
+    checked_table{table::api_keys, "API keys", is_own<api_key>},
     checked_table{table::api_keys_by_user, "API keys of users", is_sized<2 * id_bytes, 0>},
     checked_table{table::accounts_to_sweep, "accounts that are being changed",
                   is_sized<id_bytes, 2 * sizeof(uint32_t)>},
-    checked_table{table::monitors, "monitors", is_own<monitor, decode<monitor>>},
+    checked_table{table::monitors, "monitors", is_own<monitor>},
     checked_table{table::monitors_by_name, "monitors by name", is_by_name},
     checked_table{table::monitors_by_activity, "monitors by activity",
                   [](std::string_view key, std::string_view value) {
@@ -169,7 +168,7 @@ constexpr std::array tables{
                   }},
     checked_table{table::idempotency_counts, "counts of idempotency keys",
                   is_sized<id_bytes, sizeof(uint32_t)>},
-    checked_table{table::incidents, "incidents", is_own<incident, decode<incident>>},
+    checked_table{table::incidents, "incidents", is_own<incident>},
     checked_table{table::incident_updates, "updates of incidents",
                   [](std::string_view key, std::string_view value) {
                     const auto decoded = decode<incident_update>(value);
@@ -193,10 +192,7 @@ constexpr std::array tables{
                   }},
     checked_table{table::automatic_incidents, "automatic incidents",
                   is_sized<1 + id_bytes, id_bytes>},
-    checked_table{table::incident_templates, "incident templates",
-                  is_own<incident_template, decode<incident_template>>},
-    checked_table{table::templates_by_name, "incident templates by name", is_by_name},
-    checked_table{table::status_pages, "status pages", is_own<status_page, decode<status_page>>},
+    checked_table{table::status_pages, "status pages", is_own<status_page>},
     checked_table{table::status_pages_by_name, "status pages by name", is_by_name},
     checked_table{table::status_pages_by_slug, "slugs of status pages",
                   [](std::string_view key, std::string_view value) {
@@ -211,20 +207,15 @@ constexpr std::array tables{
     checked_table{table::status_page_counts, "counts of status pages",
                   is_sized<id_bytes, sizeof(uint32_t)>},
     checked_table{table::loose_ends, "deletions under way", is_sized<2 * id_bytes + 1, 0>},
-    checked_table{table::channels, "channels", is_own<channel, decode<channel>>},
-    checked_table{table::channels_by_name, "channels by name", is_by_name},
     checked_table{table::channel_counts, "channel counts", is_sized<id_bytes, sizeof(uint32_t)>},
     checked_table{table::channel_states, "channel states",
                   is_record_under<id_bytes, channel_state>},
-    checked_table{table::rules, "rules", is_own<notification_rule, decode<notification_rule>>},
-    checked_table{table::rules_by_name, "rules by name", is_by_name},
     checked_table{table::alerts, "alerts", is_record_under<2 * id_bytes, alert>},
     checked_table{table::reviews, "reviews",
                   [](std::string_view key, std::string_view value) {
                     return key.size() > time_bytes + id_bytes && value.empty();
                   }},
-    checked_table{table::notifications, "notifications",
-                  is_own<notification, decode<notification>>},
+    checked_table{table::notifications, "notifications", is_own<notification>},
     checked_table{table::notifications_by_account, "notifications by account",
                   is_sized<2 * id_bytes, 2 * id_bytes + 1>},
     checked_table{table::notifications_by_expiry, "notifications by expiry",
@@ -232,6 +223,23 @@ constexpr std::array tables{
     checked_table{table::outbox, "outbox", is_record_under<2 * id_bytes + 1, outbox_entry>},
     checked_table{table::subscribers, "subscribers", is_record_under<2 * id_bytes, subscriber>},
 };
+
+template <owned_spec Spec>
+constexpr concatenated_name words_of_tables[] = {{Spec::kind.noun, "s"},
+                                                 {Spec::kind.noun, "s by name"}};
+
+constexpr auto tables = owned_specs::extend(own_tables, []<class Spec>() {
+  using resource = owned_resource<Spec>;
+  return std::array{
+      checked_table{table_of<Spec>, words_of_tables<Spec>[0].view(), is_own<resource>},
+      checked_table{table_by_name_of<Spec>, words_of_tables<Spec>[1].view(), is_by_name}};
+});
+static_assert(std::ranges::all_of(tables,
+                                  [](const auto& one) {
+                                    return std::ranges::count(tables, one.rows,
+                                                              &checked_table::rows) == 1;
+                                  }),
+              "two tables have one number");
 
 const checked_table* find(table rows) {
   const auto* found = std::ranges::find(tables, rows, &checked_table::rows);

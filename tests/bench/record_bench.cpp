@@ -40,7 +40,7 @@ void measure_notification_state() {
   const auto print = [&](const std::string& name) {
     size_t bytes = 0;
     for (const auto& [key, value] : state.rows.rows())
-      bytes += static_cast<storage::table>(key[1]) >= storage::table::channels
+      bytes += static_cast<storage::table>(key[1]) >= storage::table_of<channel_spec>
                    ? key.size() + value.size()
                    : 0;
     bench::print_figure("100,000 monitors x 3 channels, " + name, static_cast<double>(bytes), "B");

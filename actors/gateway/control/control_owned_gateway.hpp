@@ -90,7 +90,7 @@ class control_owned_gateway final : public owned_gateway<Spec> {
  private:
   [[nodiscard]] result<resource> existing(const caller& who, const id_type& id) const {
     return owned(storage::owned_store<Spec>::find(services_.control.view(), id), who,
-                 Spec::kind().noun, id);
+                 Spec::kind.noun, id);
   }
   [[nodiscard]] result<resource> changeable(const caller& who, const id_type& id) const {
     if (services_.is_stopping) return refused_stopping();

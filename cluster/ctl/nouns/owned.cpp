@@ -26,12 +26,6 @@ struct owned_noun {
   [[nodiscard]] resource_kind kind() const {
     return {words.noun, words.collection, words.one, "name"};
   }
-  /// `incident-template`
-  [[nodiscard]] std::string command() const {
-    std::string name(words.noun);
-    std::replace(name.begin(), name.end(), ' ', '-');
-    return name;
-  }
 };
 
 std::vector<const field*> columns_of(const owned_noun& noun) {
@@ -106,8 +100,9 @@ void add_noun_of(CLI::App& to, const choose_verb& choose, const owned_noun& noun
   const auto standing = [noun](const json::object& answer) {
     return render_standing(noun, answer);
   };
-  auto* added = add_noun(to, noun.command(), meaning_of(noun.words.group),
-                         {"statushivectl " + noun.command() + " list"});
+  const auto command = command_of(noun.words.noun);
+  auto* added =
+      add_noun(to, command, meaning_of(noun.words.group), {"statushivectl " + command + " list"});
   add_list(*added, choose, noun);
   add_show(*added, choose, kind, meaning_of(noun.words.shows), details);
 
@@ -135,8 +130,14 @@ void add_noun_of(CLI::App& to, const choose_verb& choose, const owned_noun& noun
 
 }  // namespace
 
+std::string command_of(std::string_view noun) {
+  std::string command(noun);
+  std::ranges::replace(command, ' ', '-');
+  return command;
+}
+
 void add_owned_nouns(CLI::App& to, const choose_verb& choose) {
-  owned_specs::each([&]<class Spec>() { add_noun_of(to, choose, {Spec::kind(), Spec::rows()}); });
+  owned_specs::each([&]<class Spec>() { add_noun_of(to, choose, {Spec::kind, Spec::rows()}); });
 }
 
 }  // namespace statushive::ctl

@@ -9,7 +9,9 @@
 #include <CLI/Formatter.hpp>
 
 #include "cluster/ctl/json_answer.hpp"
+#include "cluster/ctl/noun.hpp"
 #include "cluster/ctl/percent_encoding.hpp"
+#include "proto/model/owned_specs.hpp"
 #include "proto/vocabulary/ids.hpp"
 #include "proto/vocabulary/text.hpp"
 
@@ -18,28 +20,29 @@ namespace {
 
 /// Resources that people know by something else than their ids.
 struct named_kind {
-  std::string_view noun;    ///< On the command line.
+  std::string_view noun;    ///< As people say it; the command has hyphens for its spaces.
   std::string_view option;  ///< That takes its id, without hyphens.
-  const char* path;         ///< Of the list.
-  const char* member;       ///< The list in the answer.
+  std::string_view path;    ///< Of the list.
+  std::string_view member;  ///< The list in the answer.
   const char* name;
   const char* other_name = "";
   bool has_filter = false;  ///< Whether the list can be asked for a name.
   bool has_pages = true;
 };
 
-constexpr std::array kinds = {
+constexpr std::array own_kinds = {
     named_kind{"monitor", "monitor", "/api/monitors", "monitors", "name", "", true},
     named_kind{"status-page", "page", "/api/status-pages", "status_pages", "name", "slug", true},
     named_kind{"incident", "incident", "/api/incidents", "incidents", "title"},
-    named_kind{"incident-template", "template", "/api/incident-templates", "incident_templates",
-               "name", "", true},
-    named_kind{"channel", "channel", "/api/channels", "channels", "name", "", true},
-    named_kind{"rule", "rule", "/api/notification-rules", "notification_rules", "name", "", true},
     named_kind{"notification", "notification", "/api/notifications", "notifications", "title"},
     named_kind{"user", "user", "/api/users", "users", "email"},
     named_kind{"key", "key", "/api/api-keys", "api_keys", "name", "", true},
     named_kind{"member", "to", "/api/cluster/members", "members", "name", "", false, false}};
+constexpr auto kinds = owned_specs::extend(own_kinds, []<class Spec>() {
+  const auto& kind = Spec::kind;
+  const auto last_word = kind.noun.substr(kind.noun.rfind(' ') + 1);
+  return std::array{named_kind{kind.noun, last_word, kind.collection, kind.many, "name", "", true}};
+});
 
 constexpr size_t page_rows = 100;
 /// So many of the list are looked through for a part of an id, or a name in other letters.
@@ -50,7 +53,7 @@ constexpr size_t candidates_shown = 10;
 const named_kind* kind_of(const CLI::Option& option, const CLI::App& verb) {
   const bool is_argument = option.get_positional();
   const auto is_meant = [&](const named_kind& one) {
-    return is_argument ? verb.get_parent()->get_name() == one.noun
+    return is_argument ? verb.get_parent()->get_name() == command_of(one.noun)
                        : option.get_name() == "--" + std::string(one.option);
   };
   const auto shown = is_argument ? option.get_name(true) : option.get_type_name();
@@ -103,7 +106,8 @@ result<search> look_through(context& with, const named_kind& kind, const std::st
   for (size_t offset = 0; offset < rows_max; offset += page_rows) {
     const auto page =
         "?limit=" + std::to_string(page_rows) + "&offset=" + std::to_string(offset) + filter;
-    const auto answer = with.api.call("GET", kind.path + (kind.has_pages ? page : std::string()));
+    const auto answer =
+        with.api.call("GET", std::string(kind.path) + (kind.has_pages ? page : std::string()));
     if (!answer) return answer.failure();
     const auto body = parse_answer(*answer);
     if (!body) return body.failure();
@@ -149,7 +153,7 @@ result<std::string> id_of(context& with, const named_kind& kind, const std::stri
   if (done->found.size() == 1) return done->found.front().id;
   return error(errc::not_found, "not_found",
                "there is no " + std::string(kind.noun) + " with the name or id '" + word + "'")
-      .hinting("statushivectl " + std::string(kind.noun) + " list");
+      .hinting("statushivectl " + command_of(kind.noun) + " list");
 }
 
 }  // namespace
@@ -160,12 +164,12 @@ result<void> resolve_names(context& with, CLI::App& command) {
     if (kind == nullptr || option->count() == 0) continue;
     std::vector<std::string> ids;
     for (const auto& word : option->results()) {
-      auto id = id_of(with, *kind, word);
+      const auto id = id_of(with, *kind, word);
       // Of an argument the command says so itself: it may have done something with others.
       const bool is_told =
           option->get_positional() && !id && id.failure().code() == errc::not_found;
       if (!id && !is_told) return id.failure();
-      ids.push_back(id ? *std::move(id) : word);
+      ids.push_back(id ? *id : word);
     }
     option->clear();
     option->add_result(std::move(ids));

@@ -104,33 +104,6 @@ const record& channel_manner::rows() {
                           &channel_manner::refresh, &channel_manner::sends_mail>();
 }
 
-const owned_kind& channel_spec::kind() {
-  static constexpr owned_kind about{
-      .noun = "channel",
-      .collection = "/api/channels",
-      .one = "channel",
-      .many = "channels",
-      .full = "too_many_channels",
-      .in_use = "channel_in_use",
-      .per_account_max = 100,
-      .example = R"({"name":"Ops","type":"webhook","settings":{"url":"https://ops.example/"}})",
-      .columns = "name active broken type",
-      .effect = "sends by",
-      .group = {"Channels", "Canaux"},
-      .lists = {"Lists the account's channels, by name.", "Énumère les canaux du compte, par nom."},
-      .creates = {"Creates a channel; without rules it is told of every outage.",
-                  "Crée un canal ; sans règles, il est informé de chaque panne."},
-      .shows = {"Shows a channel.", "Affiche un canal."},
-      .updates = {"Changes a channel.", "Modifie un canal."},
-      .deletes = {"Deletes a channel, with the messages that wait for it.",
-                  "Supprime un canal, avec les messages qui l'attendent."}};
-  return about;
-}
-
-result<void> validate(const channel_spec& spec) {
-  return check_ranges(spec);
-}
-
 shard_number shard_of(const channel_id& id, uint16_t shard_count) {
   return shard_of(monitor_id(id.bytes()), shard_count);
 }

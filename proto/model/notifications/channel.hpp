@@ -22,7 +22,8 @@ struct channel_manner {
   friend bool operator==(const channel_manner&, const channel_manner&) = default;
 };
 
-/// A way to reach people or their programs.
+/// A way to reach people or their programs. validate() leaves out the settings, which only its type
+/// knows.
 struct channel_spec {
   std::string name;
   std::string type;
@@ -39,12 +40,29 @@ struct channel_spec {
   std::string server_address;  ///< At which it was last saved: for links, without `--public-url`.
 
   static const record& rows();
-  static const owned_kind& kind();
   friend bool operator==(const channel_spec&, const channel_spec&) = default;
-};
 
-/// All but the settings, which only its type knows. Errors: invalid_argument at the field.
-[[nodiscard]] result<void> validate(const channel_spec& spec);
+  static constexpr owned_kind kind{
+      .stored = {.table = 0x70, .command = 52, .since_level = 5},
+      .noun = "channel",
+      .collection = "/api/channels",
+      .one = "channel",
+      .many = "channels",
+      .full = "too_many_channels",
+      .in_use = "channel_in_use",
+      .per_account_max = 100,
+      .example = R"({"name":"Ops","type":"webhook","settings":{"url":"https://ops.example/"}})",
+      .columns = "name active broken type",
+      .effect = "sends by",
+      .group = {"Channels", "Canaux"},
+      .lists = {"Lists the account's channels, by name.", "Énumère les canaux du compte, par nom."},
+      .creates = {"Creates a channel; without rules it is told of every outage.",
+                  "Crée un canal ; sans règles, il est informé de chaque panne."},
+      .shows = {"Shows a channel.", "Affiche un canal."},
+      .updates = {"Changes a channel.", "Modifie un canal."},
+      .deletes = {"Deletes a channel, with the messages that wait for it.",
+                  "Supprime un canal, avec les messages qui l'attendent."}};
+};
 
 using channel_id = strong_id<channel_spec>;
 using channel = owned_resource<channel_spec>;

@@ -172,29 +172,6 @@ const record& zone_offset::rows() {
   return record::numbered<"zone offset", &zone_offset::from, &zone_offset::minutes>();
 }
 
-const owned_kind& notification_rule_spec::kind() {
-  static constexpr owned_kind about{
-      .noun = "rule",
-      .collection = "/api/notification-rules",
-      .one = "notification_rule",
-      .many = "notification_rules",
-      .full = "too_many_notification_rules",
-      .per_account_max = 100,
-      .example = R"({"name":"Shop","tags":["shop"],"repeat_seconds":3600})",
-      .columns = "name tags severities wait_seconds repeat_seconds quiet_hours",
-      .effect = {},
-      .group = {"Notification rules", "Règles de notification"},
-      .lists = {"Lists the account's rules, by name.", "Énumère les règles du compte, par nom."},
-      .creates = {"Creates a rule: once there are rules, only outages that match one are told.",
-                  "Crée une règle : dès qu'il y en a, seules les pannes qui correspondent à l'une "
-                  "d'elles sont signalées."},
-      .shows = {"Shows a rule.", "Affiche une règle."},
-      .updates = {"Changes a rule, also for outages that go on.",
-                  "Modifie une règle, aussi pour les pannes en cours."},
-      .deletes = {"Deletes a rule.", "Supprime une règle."}};
-  return about;
-}
-
 result<void> validate(const notification_rule_spec& spec) {
   if (auto sound = check_ranges(spec); !sound) return sound;
   for (const auto& step : spec.steps) {

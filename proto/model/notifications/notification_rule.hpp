@@ -45,8 +45,27 @@ struct notification_rule_spec {
   std::vector<zone_offset> offsets;
 
   static const record& rows();
-  static const owned_kind& kind();
   friend bool operator==(const notification_rule_spec&, const notification_rule_spec&) = default;
+
+  static constexpr owned_kind kind{
+      .stored = {.table = 0x74, .command = 55, .since_level = 5},
+      .noun = "rule",
+      .collection = "/api/notification-rules",
+      .one = "notification_rule",
+      .many = "notification_rules",
+      .full = "too_many_notification_rules",
+      .per_account_max = 100,
+      .example = R"({"name":"Shop","tags":["shop"],"repeat_seconds":3600})",
+      .columns = "name tags severities wait_seconds repeat_seconds quiet_hours",
+      .group = {"Notification rules", "Règles de notification"},
+      .lists = {"Lists the account's rules, by name.", "Énumère les règles du compte, par nom."},
+      .creates = {"Creates a rule: once there are rules, only outages that match one are told.",
+                  "Crée une règle : dès qu'il y en a, seules les pannes qui correspondent à l'une "
+                  "d'elles sont signalées."},
+      .shows = {"Shows a rule.", "Affiche une règle."},
+      .updates = {"Changes a rule, also for outages that go on.",
+                  "Modifie une règle, aussi pour les pannes en cours."},
+      .deletes = {"Deletes a rule.", "Supprime une règle."}};
 };
 
 /// Errors: invalid_argument at the field as the API names it.

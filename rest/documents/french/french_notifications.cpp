@@ -29,10 +29,6 @@ std::span<const translation> french_notifications() {
       {"A rule names the channel.", "Une règle nomme le canal."},
       {"What the notification tells is no longer so, or its channel is gone.",
        "Ce que dit la notification n'est plus vrai, ou son canal a disparu."},
-      {"The account has as many channels as it may have.",
-       "Le compte a autant de canaux qu'il peut en avoir."},
-      {"The account has as many rules as it may have.",
-       "Le compte a autant de règles qu'il peut en avoir."},
       {"The part of the node that sends notifications stands still.",
        "La partie du nœud qui envoie les notifications est bloquée."},
   });

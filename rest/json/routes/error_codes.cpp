@@ -5,12 +5,13 @@
 #include <cassert>
 #include <set>
 
+#include "proto/model/owned_specs.hpp"
 #include "rest/json/routes/access_rule.hpp"
 
 namespace statushive::rest {
 namespace {
 
-constexpr auto codes = std::to_array<error_code>({
+constexpr auto own_codes = std::to_array<error_code>({
     {"bad_request", 400, "The request is not HTTP as the server takes it."},
     {"command_too_large", 400, "The change is larger than the cluster stores in one piece."},
     {"duplicate_field", 400, "An object of the body has a field twice."},
@@ -92,16 +93,12 @@ constexpr auto codes = std::to_array<error_code>({
     {"too_many_api_keys", 429, "The user has as many API keys as a user may have."},
     {"too_many_attempts", 429,
      "Too many wrong passwords for the e-mail address; `Retry-After` says how long to wait."},
-    {"too_many_channels", 429, "The account has as many channels as it may have."},
     {"too_many_idempotency_keys", 429,
      "The account used as many idempotency keys as are kept at a time."},
-    {"too_many_incident_templates", 429,
-     "The account has as many templates of incidents as an account may have."},
     {"too_many_incident_updates", 429, "The incident has as many updates as an incident may have."},
     {"too_many_incidents", 429,
      "The account has as many incidents as it may have, and none of them is resolved."},
     {"too_many_join_tokens", 429, "As many join tokens are valid as may be at a time."},
-    {"too_many_notification_rules", 429, "The account has as many rules as it may have."},
     {"too_many_users", 429, "The account has as many users as an account may have."},
 
     {"header_too_large", 431, "The headers are too large, or too many."},
@@ -132,12 +129,14 @@ constexpr auto codes = std::to_array<error_code>({
     {"version_not_supported", 505, "The request is not HTTP/1.1 or HTTP/1.0."},
 });
 
-constexpr bool is_ordered() {
-  return std::is_sorted(codes.begin(), codes.end(), [](const auto& one, const auto& other) {
-    return one.status != other.status ? one.status < other.status : one.code < other.code;
+constexpr auto codes = [] {
+  auto all = owned_specs::extend(own_codes, []<class Spec>() {
+    return std::array{
+        error_code{Spec::kind.full, 429, "The account has as many of these as it may have."}};
   });
-}
-static_assert(is_ordered());
+  std::ranges::sort(all, {}, [](const error_code& one) { return std::pair(one.status, one.code); });
+  return all;
+}();
 
 /// The codes of one route, as they come up.
 class code_set {

@@ -164,14 +164,14 @@ void report_failing(outbox& box, const channel& which, const std::string& why) {
 
 void break_channel(outbox& box, channel which, const std::string& why) {
   which.spec.broken = why;
-  box.context.rows.put(table::channels, which.id.raw(), encode(which));
+  box.context.rows.put(table_of<channel_spec>, which.id.raw(), encode(which));
   report_failing(box, which, why);
 }
 
 void mend_channel(outbox& box, channel which) {
   box.state_of(which.id, which.account).refusals = 0;
   if (!std::exchange(which.spec.broken, {}).empty()) {
-    box.context.rows.put(table::channels, which.id.raw(), encode(which));
+    box.context.rows.put(table_of<channel_spec>, which.id.raw(), encode(which));
     summarise(box, which);
   }
   end_failing(box, which);
@@ -181,7 +181,7 @@ result<uint64_t> erase_notifications_of(const account_id& account, uint64_t room
                                         apply_context& context) {
   outbox box(context);
   for (const auto& id :
-       box.read(ids_under<channel_id>(context.rows, table::channels_by_name, account.raw())))
+       box.read(ids_under<channel_id>(context.rows, table_by_name_of<channel_spec>, account.raw())))
     review_now(box, review_kind::expiry, id.raw());
   auto removed = box.read(stored_channels::erase_all_of(context.rows, account));
   set_count(context.rows, table::channel_counts, account, 0);

@@ -28,8 +28,7 @@ command_result owned_store<Spec>::recorded(const resource* before, const resourc
     if constexpr (requires { shown.spec.sealed; }) shown.spec.sealed.clear();
     return encode(shown);
   };
-  context.record(
-      {Spec::kind().one, known.id.str(), known.account, audited(before), audited(after)});
+  context.record({Spec::kind.one, known.id.str(), known.account, audited(before), audited(after)});
   return after != nullptr ? encode(*after) : std::string();
 }
 
@@ -63,7 +62,7 @@ result<uint64_t> owned_store<Spec>::erase_all_of(table_writer& rows, const accou
 
 template <owned_spec Spec>
 command_result owned_store<Spec>::apply(const create_owned<Spec>& body, apply_context& context) {
-  const auto& kind = Spec::kind();
+  const auto& kind = Spec::kind;
   const auto owner = existing_account(context.rows, body.account);
   if (!owner) return owner.failure();
   if (auto allowed = context.require_editor_of(owner->id); !allowed) return allowed.failure();
@@ -87,7 +86,7 @@ command_result owned_store<Spec>::apply(const create_owned<Spec>& body, apply_co
 
 template <owned_spec Spec>
 command_result owned_store<Spec>::apply(const update_owned<Spec>& body, apply_context& context) {
-  const auto current = editable(find(context.rows, body.id), Spec::kind().noun, body.id, context);
+  const auto current = editable(find(context.rows, body.id), Spec::kind.noun, body.id, context);
   if (!current) return current.failure();
   auto changed = *current;
   changed.spec = body.patch.applied_to(std::move(changed.spec));
@@ -103,30 +102,14 @@ command_result owned_store<Spec>::apply(const update_owned<Spec>& body, apply_co
 
 template <owned_spec Spec>
 command_result owned_store<Spec>::apply(const delete_owned<Spec>& body, apply_context& context) {
-  const auto current = editable(find(context.rows, body.id), Spec::kind().noun, body.id, context);
+  const auto current = editable(find(context.rows, body.id), Spec::kind.noun, body.id, context);
   if (!current) return current.failure();
   erase(context.rows, *current);
   return recorded(&*current, nullptr, context);
 }
 
-// Where each kind is.
-
-template <>
-const table owned_store<incident_template_spec>::rows_ = table::incident_templates;
-template <>
-const table owned_store<incident_template_spec>::by_name_ = table::templates_by_name;
 template class owned_store<incident_template_spec>;
-
-template <>
-const table owned_store<channel_spec>::rows_ = table::channels;
-template <>
-const table owned_store<channel_spec>::by_name_ = table::channels_by_name;
 template class owned_store<channel_spec>;
-
-template <>
-const table owned_store<notification_rule_spec>::rows_ = table::rules;
-template <>
-const table owned_store<notification_rule_spec>::by_name_ = table::rules_by_name;
 template class owned_store<notification_rule_spec>;
 
 }  // namespace statushive::storage

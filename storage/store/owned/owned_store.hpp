@@ -8,6 +8,7 @@
 #include "proto/model/command.hpp"
 #include "proto/model/owned_specs.hpp"
 #include "storage/store/apply_context.hpp"
+#include "storage/store/keys.hpp"
 #include "storage/store/listing.hpp"
 
 namespace statushive::storage {
@@ -25,7 +26,7 @@ class owned_store {
 
   [[nodiscard]] static result<std::optional<resource>> find(const table_reader& rows,
                                                             const strong_id<Spec>& id);
-  /// By name, then id. Reads the index of all of the account's, at most kind().per_account_max.
+  /// By name, then id. Reads the index of all of the account's, at most kind.per_account_max.
   [[nodiscard]] static result<part> list(const table_reader& rows, const account_id& account,
                                          const page& wanted,
                                          const std::optional<std::string>& name = {});
@@ -35,7 +36,7 @@ class owned_store {
   // Of all commands: permission_denied `not_owner` or `role_too_low` for a user who may not change
   // what the account has, not_found `not_found`, invalid_argument at the field.
 
-  /// Further refusals: already_exists; resource_exhausted kind().full.
+  /// Further refusals: already_exists; resource_exhausted kind.full.
   [[nodiscard]] static command_result apply(const create_owned<Spec>& body, apply_context& context);
   /// A patch that changes nothing leaves nothing behind. Further refusals: aborted
   /// `if_match_failed`.
@@ -44,8 +45,8 @@ class owned_store {
   [[nodiscard]] static command_result apply(const delete_owned<Spec>& body, apply_context& context);
 
  private:
-  static const table rows_;
-  static const table by_name_;
+  static constexpr table rows_ = table_of<Spec>;
+  static constexpr table by_name_ = table_by_name_of<Spec>;
 
   static void write(table_writer& rows, const resource& value);
   static void erase(table_writer& rows, const resource& value);

@@ -18,6 +18,15 @@ namespace pb = statushive::v1;
 
 namespace {
 
+std::string camel_case(std::string_view name) {
+  std::string made;
+  for (size_t i = 0; i < name.size(); ++i) {
+    const bool is_first = i == 0 || name[i - 1] == '_';
+    if (name[i] != '_') made += is_first ? static_cast<char>(name[i] - 'a' + 'A') : name[i];
+  }
+  return made;
+}
+
 /// Holds rows against the messages of proto/v1, which are what other programs read the bytes by.
 class contract {
  public:
@@ -44,6 +53,17 @@ class contract {
       BOOST_TEST(message.field(i)->has_presence());
       expect_present(*row->where.type, *message.field(i));
     }
+  }
+
+  /// Its spec has a message by its name; those around the spec are the same for all kinds.
+  template <class Spec>
+  void expect_owned() {
+    const auto name = "statushive.v1." + camel_case(Spec::kind.one) + "Spec";
+    const auto* message = pb::Owned::descriptor()->file()->pool()->FindMessageTypeByName(name);
+    BOOST_REQUIRE_MESSAGE(message != nullptr, "there is no message " << name);
+    expect(Spec::rows(), *message);
+    owned_.insert(&Spec::rows());
+    expect(owned_resource<Spec>::rows(), *pb::Owned::descriptor());
   }
 
  private:
@@ -77,6 +97,10 @@ class contract {
     static const std::set<FieldDescriptor::Type> varints = {TYPE_BOOL, TYPE_ENUM, TYPE_INT64,
                                                             TYPE_UINT32, TYPE_UINT64};
     const auto& name = field.full_name();
+    if (type.rows != nullptr && field.type() == TYPE_BYTES) {
+      BOOST_TEST(owned_.contains(&type.rows()), name);
+      return;
+    }
     switch (type.kind) {
       case member_kind::text:
         BOOST_TEST((field.type() == TYPE_STRING || field.type() == TYPE_BYTES), name);
@@ -90,19 +114,19 @@ class contract {
   }
 
   std::set<std::pair<const record*, const Descriptor*>> seen_;
+  std::set<const record*> owned_;
 };
 
 }  // namespace
 
 BOOST_AUTO_TEST_CASE(rows_and_messages_say_the_same) {
   contract with;
+  owned_specs::each([&]<class Spec>() { with.expect_owned<Spec>(); });
   with.expect(event::rows(), *pb::Event::descriptor());
   with.expect(audit_record::rows(), *pb::AuditRecord::descriptor());
   with.expect(transition_record::rows(), *pb::TransitionRecord::descriptor());
   with.expect(idempotency_record::rows(), *pb::IdempotencyRecord::descriptor());
   with.expect(incident_report::rows(), *pb::IncidentReport::descriptor());
-  with.expect(channel::rows(), *pb::Channel::descriptor());
-  with.expect(notification_rule::rows(), *pb::NotificationRule::descriptor());
   with.expect(notification::rows(), *pb::Notification::descriptor());
   with.expect(alert::rows(), *pb::Alert::descriptor());
   with.expect(channel_state::rows(), *pb::ChannelState::descriptor());

@@ -36,7 +36,7 @@ struct shop_cluster : notifying_cluster {
   }
   [[nodiscard]] size_t rows_of_notifications() const {
     size_t count = 0;
-    for (auto one = storage::table::channels; one <= storage::table::subscribers;
+    for (auto one = storage::table_of<channel_spec>; one <= storage::table::subscribers;
          one = storage::table(static_cast<int>(one) + 1))
       count += rows_in(one);
     return count;

@@ -120,8 +120,8 @@ BOOST_AUTO_TEST_CASE(every_row_that_commands_write_is_sound) {
                             table::incident_counts,
                             table::outages,
                             table::automatic_incidents,
-                            table::incident_templates,
-                            table::templates_by_name,
+                            table_of<incident_template_spec>,
+                            table_by_name_of<incident_template_spec>,
                             table::status_pages,
                             table::status_pages_by_name,
                             table::status_pages_by_slug,
@@ -139,7 +139,7 @@ BOOST_AUTO_TEST_CASE(a_row_under_another_key_is_not_sound) {
     if (rows_of == table::users_by_email || rows_of == table::idempotency_keys ||
         rows_of == table::idempotency_by_expiry || rows_of == table::monitors_by_name ||
         rows_of == table::monitors_by_activity || rows_of == table::monitors_by_tag ||
-        rows_of == table::templates_by_name ||
+        rows_of == table_by_name_of<incident_template_spec> ||
         rows_of == table::status_pages_by_name || rows_of == table::status_pages_by_slug ||
         rows_of == table::status_pages_by_domain) {
       return;

@@ -67,7 +67,7 @@ BOOST_FIXTURE_TEST_CASE(templates_are_listed_by_name, founded) {
 }
 
 BOOST_FIXTURE_TEST_CASE(an_account_has_so_many_templates_and_no_more, founded) {
-  for (uint32_t i = 0; i < incident_template_spec::kind().per_account_max; ++i)
+  for (uint32_t i = 0; i < incident_template_spec::kind.per_account_max; ++i)
     BOOST_TEST(refusal(by_administrator(), creation("name")) == "");
   BOOST_TEST(refusal(by_administrator(), creation("name")) == "too_many_incident_templates");
 }
