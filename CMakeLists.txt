@@ -39,4 +39,5 @@ if(STATUSHIVE_TESTS)
   add_subdirectory(tests)
 endif()
 
-statushive_precompile_below(${CMAKE_SOURCE_DIR})
+statushive_precompile_below(${CMAKE_SOURCE_DIR}/proto standard_headers)
+statushive_precompile_below(${CMAKE_SOURCE_DIR} model_headers)

@@ -45,14 +45,23 @@ target_compile_options(statushive_warnings INTERFACE -Wall -Wextra -Wpedantic -W
 set(STATUSHIVE_STANDARD_HEADERS
     <algorithm> <array> <atomic> <chrono> <condition_variable> <deque> <filesystem> <functional> <future> <map> <memory>
     <mutex> <optional> <random> <set> <span> <sstream> <string> <thread> <unordered_map> <variant> <vector>)
-file(CONFIGURE OUTPUT standard_headers.cpp CONTENT "")
-add_library(standard_headers STATIC ${CMAKE_BINARY_DIR}/standard_headers.cpp)
-target_link_libraries(standard_headers PRIVATE statushive_flags statushive_warnings)
-target_precompile_headers(standard_headers PRIVATE ${STATUSHIVE_STANDARD_HEADERS})
+# What the layers above proto/ read as well: the variants of commands and events alone cost each source two seconds.
+set(STATUSHIVE_MODEL_HEADERS ${STATUSHIVE_STANDARD_HEADERS} ${CMAKE_SOURCE_DIR}/proto/model/event.hpp)
 
-# Gives them to each library in and below the folder that precompiles nothing else. Not where sources are compiled one by one,
+# statushive_precompiled(name HEADERS <vector> ... [LINK lib...]): a target whose headers others reuse.
+function(statushive_precompiled name)
+  cmake_parse_arguments(arg "" "" "HEADERS;LINK" ${ARGN})
+  file(CONFIGURE OUTPUT ${name}.cpp CONTENT "")
+  add_library(${name} STATIC ${CMAKE_BINARY_DIR}/${name}.cpp)
+  target_link_libraries(${name} PRIVATE statushive_flags statushive_warnings ${arg_LINK})
+  target_precompile_headers(${name} PRIVATE ${arg_HEADERS})
+endfunction()
+statushive_precompiled(standard_headers HEADERS ${STATUSHIVE_STANDARD_HEADERS})
+statushive_precompiled(model_headers HEADERS ${STATUSHIVE_MODEL_HEADERS} LINK proto_model)
+
+# Gives the headers to each library in and below the folder that precompiles nothing else. Not where sources are compiled one by one,
 # which is to prove that each includes what it needs.
-function(statushive_precompile_below folder)
+function(statushive_precompile_below folder headers)
   get_directory_property(targets DIRECTORY ${folder} BUILDSYSTEM_TARGETS)
   foreach(target IN LISTS targets)
     get_target_property(type ${target} TYPE)
@@ -60,11 +69,11 @@ function(statushive_precompile_below folder)
     get_target_property(borrowed ${target} PRECOMPILE_HEADERS_REUSE_FROM)
     get_target_property(is_off ${target} DISABLE_PRECOMPILE_HEADERS)
     if(STATUSHIVE_UNITY AND type STREQUAL STATIC_LIBRARY AND NOT own AND NOT borrowed AND NOT is_off)
-      target_precompile_headers(${target} REUSE_FROM standard_headers)
+      target_precompile_headers(${target} REUSE_FROM ${headers})
     endif()
   endforeach()
   get_directory_property(folders DIRECTORY ${folder} SUBDIRECTORIES)
   foreach(inner IN LISTS folders)
-    statushive_precompile_below(${inner})
+    statushive_precompile_below(${inner} ${headers})
   endforeach()
 endfunction()

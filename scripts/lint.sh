@@ -26,13 +26,16 @@ git diff --name-only --diff-filter=A "$since" -- '*.mjs' '*.ts' '*.tsx' |
   xargs -r build/npm/node_modules/.bin/eslint --config build/npm/eslint.config.mjs || code=1
 build/npm/node_modules/.bin/prettier --log-level warn --check 'rest/dashboard/**/*.{ts,tsx,css,mjs}' || code=1
 
-# clang-tidy reads no precompiled header: a build folder of its own, in which only generated headers are made.
+# A build folder of its own, with the benchmarks, in which only generated and precompiled headers are made.
 build=build/lint
 cmake --preset work -B "$build" -DSTATUSHIVE_UNITY=ON -DSTATUSHIVE_BENCH=ON -DSTATUSHIVE_WERROR=OFF -DCCACHE_PROGRAM= \
-  -DSTATUSHIVE_DASHBOARD=OFF -DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON >/dev/null
-ninja -C "$build" -t targets all | sed -nE 's/^(proto\/[^:]*\.pb\.h):.*/\1/p' | xargs ninja -C "$build" >/dev/null
+  -DSTATUSHIVE_DASHBOARD=OFF >/dev/null
+made() { ninja -C "$build" -t targets all | sed -nE "s/^([^/][^:]*\.$1):.*/\1/p"; }
+made 'pb\.h' | xargs ninja -C "$build" >/dev/null
+# By their commands alone: ninja would build the libraries below them first.
+made pch | xargs ninja -C "$build" -t commands -s | (cd "$build" && xargs -d '\n' -n 1 -P "$(nproc)" sh -c)
 new="/($(printf '%s\n' "${files[@]}" | paste -sd'|'))"
-# Nearly all of its time goes into the libraries' headers, so new sources that are compiled together are read together.
+# Much of its time goes into reading headers, so new sources that are compiled together are read together.
 units() {
   sed -n 's/^ *"file": "\(.*\)".*/\1/p' "$build/compile_commands.json" | sort -u | while read -r unit; do
     if [[ $unit == */Unity/* ]]; then
@@ -43,6 +46,6 @@ units() {
     fi
   done
 }
-units | xargs -r -d '\n' -n 1 -P "$(nproc)" clang-tidy -p "$build" --quiet --warnings-as-errors='*' \
+units | xargs -r -d '\n' -n 1 -P "$(nproc)" clang-tidy-22 -p "$build" --quiet --warnings-as-errors='*' \
   --extra-arg=-Wno-unknown-warning-option --header-filter="$new\$" 2>/dev/null || code=1
 exit $code

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs what is missing, builds `dev`, checks the layers, lints what is new and runs every test.
-# Arguments go to ctest, for instance: scripts/test.sh -L unit
+# With arguments, only the tests that they choose for ctest: scripts/test.sh -L unit
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
@@ -23,22 +23,33 @@ part "packages" install
 part "configuring" cmake --preset dev
 part "building with ASan and UBSan" cmake --build --preset dev
 
-# With the time that tests leave while they wait, and never theirs.
-chrt --idle 0 sh -c 'cmake --build --preset dev --target layer_checks all_verify_interface_header_sets &&
-                     scripts/lint.sh' >build/dev/layers-and-lint.log 2>&1 &
-beside=$!
-layers_and_lint() {
-  local code=0
-  wait "$beside" || code=$?
-  grep -v '^\[' build/dev/layers-and-lint.log || true
-  return "$code"
-}
-
 # Where the system allows it, in a network of their own: examples in the documents name real sites.
 offline() {
   if unshare --net true 2>/dev/null; then unshare --net sh -c 'ip link set lo up && exec "$@"' - "$@"; else "$@"; fi
 }
+jobs=$((2 * $(nproc)))
+if [ $# -gt 0 ]; then
+  part "tests" offline ctest --preset dev -j "$jobs" "$@"
+  exit
+fi
+
+# What looks at no clock gets the time that the other tests leave while they wait, and never theirs.
+chrt --idle 0 ctest --test-dir build/dev/tests/sim --output-on-failure --no-tests=error -j "$jobs" \
+  >build/dev/simulations.log 2>&1 &
+simulations=$!
+chrt --idle 0 sh -c 'cmake --build --preset dev --target layer_checks all_verify_interface_header_sets &&
+                     scripts/lint.sh' >build/dev/layers-and-lint.log 2>&1 &
+layers_and_lint=$!
+# finish PROCESS LOG
+finish() {
+  local code=0
+  wait "$1" || code=$?
+  grep -v '^\[' "$2" || true
+  return "$code"
+}
+
 failed=0
-part "tests" offline ctest --preset dev -j $((2 * $(nproc))) "$@" || failed=$?
-part "the rest of layers and lint" layers_and_lint
+part "tests" offline ctest --preset dev -j "$jobs" -LE sim || failed=$?
+part "the rest of the simulations" finish "$simulations" build/dev/simulations.log || failed=$?
+part "the rest of layers and lint" finish "$layers_and_lint" build/dev/layers-and-lint.log || failed=$?
 exit "$failed"

@@ -146,7 +146,7 @@ provider_answer courier::token_for(const json::object& settings, const std::stri
             .body = "no OAuth token: " + answer.body};
   }
   const std::chrono::seconds life(
-      std::clamp(std::atol(text_in(granted, "expires_in").c_str()), 0L, 3600L));
+      std::clamp(std::strtol(text_in(granted, "expires_in").c_str(), nullptr, 10), 0L, 3600L));
   const std::lock_guard lock(mutex_);
   tokens_[name] = {token, now + life - 5min};
   return {.status = 200, .body = token};

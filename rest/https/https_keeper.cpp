@@ -49,6 +49,7 @@ https_keeper::~https_keeper() {
 
 std::vector<http::certificate_files> https_keeper::files() const {
   std::vector<http::certificate_files> all;
+  all.reserve(with_.config.tls_cert.size() + 1);
   for (size_t i = 0; i < with_.config.tls_cert.size(); ++i)
     all.push_back({with_.config.tls_cert[i], with_.config.tls_key[i]});
   const auto own = with_.directory.path() + '/' + acme_file;

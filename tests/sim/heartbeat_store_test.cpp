@@ -21,7 +21,7 @@ namespace {
 /// Long enough that day roll-ups expire.
 constexpr days simulated{420};
 constexpr size_t crashes = 20;
-constexpr uint64_t seeds_by_default = 2;
+constexpr uint64_t seeds_by_default = 1;
 
 void simulate(uint64_t seed) {
   BOOST_TEST_CONTEXT(

@@ -10,6 +10,8 @@ set_source_files_properties(exposition_lines.cpp TARGET_DIRECTORY tests_support
 
 add_library(tests_flags INTERFACE)
 target_link_libraries(tests_flags INTERFACE Boost::unit_test_framework)
+# Boost.Test's macros use __COUNTER__.
+target_compile_options(tests_flags INTERFACE $<$<CXX_COMPILER_ID:Clang>:-Wno-c2y-extensions>)
 target_compile_definitions(tests_flags INTERFACE BOOST_TEST_DYN_LINK
                            STATUSHIVE_GOLDEN_DIRECTORY="${CMAKE_SOURCE_DIR}/tests/golden"
                            STATUSHIVE_PACKAGING_DIRECTORY="${CMAKE_SOURCE_DIR}/packaging")
@@ -17,9 +19,9 @@ target_compile_definitions(tests_flags INTERFACE BOOST_TEST_DYN_LINK
 # The main function of all test programs, and the header that is precompiled for them: a third of what each source
 # would cost.
 add_library(tests_main STATIC test_main.cpp)
-target_link_libraries(tests_main PUBLIC tests_flags PRIVATE statushive_flags statushive_warnings)
+target_link_libraries(tests_main PUBLIC tests_flags PRIVATE proto_model statushive_warnings)
 set_target_properties(tests_main PROPERTIES STATUSHIVE_TEST_SOURCES ON)
-target_precompile_headers(tests_main PRIVATE ${STATUSHIVE_STANDARD_HEADERS} <boost/test/unit_test.hpp>)
+target_precompile_headers(tests_main PRIVATE ${STATUSHIVE_MODEL_HEADERS} <boost/test/unit_test.hpp>)
 
 add_library(tests_support_released STATIC released_files.cpp)
 target_link_libraries(tests_support_released PUBLIC tests_support PRIVATE statushive_warnings tests_flags ZLIB::ZLIB)

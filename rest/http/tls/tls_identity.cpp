@@ -46,7 +46,7 @@ result<void> tls_identity::certificate::read(const certificate_files& from) {
   if (SSL_CTX_use_PrivateKey_file(holder.get(), from.key.c_str(), SSL_FILETYPE_PEM) != 1 ||
       SSL_CTX_check_private_key(holder.get()) != 1)
     return refused(from.key + " is not the key of " + from.chain + ", in PEM without a passphrase");
-  SSL_CTX_get0_chain_certs(holder.get(), &chain);
+  SSL_CTX_get0_chain_certs(holder.get(), static_cast<void*>(&chain));
   const auto holds = cluster::validity_of(cluster::bytes_of(own()));
   if (!holds) return refused(from.chain + " has no valid dates");
   expires_at = holds->until;

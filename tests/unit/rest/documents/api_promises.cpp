@@ -15,7 +15,7 @@ using lines = std::vector<std::string>;
 
 /// Who reads the value: of what the server takes nothing may get narrower, of what it gives nothing
 /// may get looser.
-enum class direction { taken, given };
+enum class direction : uint8_t { taken, given };
 
 const json::value nothing;
 const json::object no_members;
