@@ -15,6 +15,8 @@ using google::protobuf::io::CodedInputStream;
 using google::protobuf::io::CodedOutputStream;
 using wire_type = WireFormatLite::WireType;
 
+constexpr size_t number_bytes_max = 10;
+
 /// Whether zero, or nothing, is written: it is where presence says something.
 enum class emptiness : uint8_t { is_absence, is_a_value };
 
@@ -47,25 +49,29 @@ class field_writer {
   }
 
  private:
-  void write(uint32_t number, const member_type& type, const void* member, emptiness zero) {
+  /// Most members are texts and numbers, and get by without a call.
+  [[gnu::always_inline]] void write(uint32_t number, const member_type& type, const void* member,
+                                    emptiness zero) {
+    if (type.kind == member_kind::text) {
+      const auto bytes = type.text(member, room_);
+      if (bytes.empty() && zero == emptiness::is_absence) return;
+      auto* end = head(number, WireFormatLite::WIRETYPE_LENGTH_DELIMITED, bytes.size());
+      end = CodedOutputStream::WriteVarint64ToArray(bytes.size(), end);
+      end_at(end + bytes.copy(reinterpret_cast<char*>(end), bytes.size()));
+    } else if (type.kind == member_kind::number || type.kind == member_kind::fixed) {
+      const auto value = type.number(member);
+      if (value == 0 && zero == emptiness::is_absence) return;
+      write_number(type, value, head(number, wire_type_of(type)));
+    } else {
+      write_compound(number, type, member);
+    }
+  }
+
+  void write_compound(uint32_t number, const member_type& type, const void* member) {
     switch (type.kind) {
-      case member_kind::text: {
-        const auto bytes = type.text(member, room_);
-        if (bytes.empty() && zero == emptiness::is_absence) return;
-        head(number, WireFormatLite::WIRETYPE_LENGTH_DELIMITED);
-        varint(bytes.size());
-        bytes.copy(reinterpret_cast<char*>(space_for(bytes.size())), bytes.size());
-        size_ += bytes.size();
-        return;
-      }
+      case member_kind::text:
       case member_kind::number:
-      case member_kind::fixed: {
-        const auto value = type.number(member);
-        if (value == 0 && zero == emptiness::is_absence) return;
-        head(number, wire_type_of(type));
-        write_number(type, value);
-        return;
-      }
+      case member_kind::fixed: return;
       case member_kind::record: return nest(number, [&] { write_record(type.rows(), member); });
       case member_kind::changes: return nest(number, [&] { write_changes(type, member); });
       case member_kind::list: return write_list(number, type, member);
@@ -98,7 +104,7 @@ class field_writer {
     if (count == 0) return;
     nest(number, [&] {
       for (size_t i = 0; i < count; ++i)
-        write_number(element, element.number(type.at(member, i)));
+        write_number(element, element.number(type.at(member, i)), space_for(number_bytes_max));
     });
   }
 
@@ -116,9 +122,8 @@ class field_writer {
   /// What `write` appends, as one field with its length in front.
   template <class Write>
   void nest(uint32_t number, Write write) {
-    head(number, WireFormatLite::WIRETYPE_LENGTH_DELIMITED);
-    const auto start = size_;
-    varint(0);  // Room for the length of most.
+    end_at(head(number, WireFormatLite::WIRETYPE_LENGTH_DELIMITED));
+    const auto start = size_++;  // Room for the length of most.
     write();
     const auto length = size_ - start - 1;
     if (const auto more = CodedOutputStream::VarintSize64(length) - 1; more > 0) {
@@ -129,19 +134,17 @@ class field_writer {
     CodedOutputStream::WriteVarint64ToArray(length, byte_at(start));
   }
 
-  void head(uint32_t number, wire_type type) {
-    varint(WireFormatLite::MakeTag(static_cast<int>(number), type));
+  /// Writes the tag, and answers its end, behind which there is room for a number and `more`.
+  uint8_t* head(uint32_t number, wire_type type, size_t more = 0) {
+    return WireFormatLite::WriteTagToArray(static_cast<int>(number), type,
+                                           space_for(2 * number_bytes_max + more));
   }
-  void write_number(const member_type& type, uint64_t value) {
-    if (type.kind == member_kind::number) return varint(value);
-    CodedOutputStream::WriteLittleEndian64ToArray(value, space_for(sizeof value));
-    size_ += sizeof value;
+  void write_number(const member_type& type, uint64_t value, uint8_t* at) {
+    end_at(type.kind == member_kind::number
+               ? CodedOutputStream::WriteVarint64ToArray(value, at)
+               : CodedOutputStream::WriteLittleEndian64ToArray(value, at));
   }
-  [[gnu::always_inline]] void varint(uint64_t value) {
-    constexpr size_t longest = 10;
-    auto* const start = space_for(longest);
-    size_ += static_cast<size_t>(CodedOutputStream::WriteVarint64ToArray(value, start) - start);
-  }
+  void end_at(const uint8_t* end) { size_ = static_cast<size_t>(end - byte_at(0)); }
   /// The end of what is written, with so many bytes behind it.
   uint8_t* space_for(size_t bytes) {
     if (size_ + bytes > to_.size()) to_.resize(2 * size_ + bytes);
