@@ -11,14 +11,24 @@ namespace {
 
 using enum field_type;
 
+/// A member, its member, and so on.
+template <auto Part, auto... Inner>
+decltype(auto) part_of(const auto& whole) {
+  if constexpr (sizeof...(Inner) == 0) {
+    return std::invoke(Part, whole);
+  } else {
+    return part_of<Inner...>(std::invoke(Part, whole));
+  }
+}
+
 /// One field of all monitors: the names are not repeated, and equal values stand together for gzip.
-template <auto Part>
+template <auto... Path>
 constexpr resource_field<fleet_overview, nothing> column(field about) {
   about.type = list;
   return {about, [](json_writer& to, const fleet_overview& from) {
             to.open_array();
             for (const auto& row : from.monitors)
-              show_plain(to, std::invoke(Part, row), true);
+              show_plain(to, part_of<Path...>(row), true);
             to.close_array();
           }};
 }
@@ -39,95 +49,80 @@ void show_states(json_writer& to, const fleet_overview& from) {
 
 const resource<fleet_overview>& columns_resource() {
   static constexpr resource_field<fleet_overview, nothing> table[] = {
-      column < [](const overview_row& row) -> const auto& {return row.monitor->id;
+      column<&overview_row::monitor, &monitor::id>(
+          {.name = "id",
+           .element = id,
+           .meaning = {"Each list has one element for each monitor.",
+                       "Chaque liste a un élément par moniteur."}}),
+      column<&overview_row::monitor, &monitor::spec, &monitor_spec::name>(
+          {.name = "name", .meaning = {"Their names.", "Leurs noms."}, .example = R"(["Shop"])"}),
+      column<&overview_row::monitor, &monitor::spec, &monitor_spec::url>(
+          {.name = "target",
+           .meaning = {"What they check.", "Ce qu'ils vérifient."},
+           .example = R"(["https://example.com"])"}),
+      column<&overview_row::monitor, &monitor::standing, &monitor_standing::state>(
+          {.name = "state",
+           .choices = choice_names<monitor_state>,
+           .element = choice,
+           .meaning = {"Their states.", "Leurs états."},
+           .example = R"(["up"])"}),
+      column<&overview_row::monitor, &monitor::standing, &monitor_standing::since>(
+          {.name = "state_since",
+           .element = time,
+           .meaning = {"Since when they have them.", "Depuis quand ils les ont."}}),
+      column<&overview_row::monitor, &monitor::standing, &monitor_standing::reason>(
+          {.name = "reason",
+           .has_nulls = true,
+           .meaning = {"Why they are down, or null.", "Pourquoi ils sont en panne, ou null."},
+           .example = "[null]"}),
+      column<&overview_row::is_stale>(
+          {.name = "stale",
+           .element = boolean,
+           .meaning = {"As a monitor says it.", "Comme pour un moniteur."},
+           .example = "[false]"}),
+      column<&overview_row::response_time>(
+          {.name = "response_ms",
+           .element = integer,
+           .has_nulls = true,
+           .meaning = {"Of the latest check; null if it failed.",
+                       "De la dernière vérification ; null si elle a échoué."},
+           .example = "[234]"}),
+      column<uptime_text>({.name = "uptime_30d",
+                           .has_nulls = true,
+                           .meaning = {"Percentage by the monitor's states, which may differ a "
+                                       "little from that by its checks; or null.",
+                                       "Le pourcentage selon les états du moniteur, qui peut "
+                                       "différer un peu de celui de ses vérifications ; ou null."},
+                           .example = R"(["99.95"])"}),
+      column<&overview_row::monitor, &monitor::spec, &monitor_spec::interval>(
+          {.name = "interval_seconds",
+           .element = integer,
+           .meaning = {"Their intervals.", "Leurs intervalles."},
+           .example = "[60]"}),
+      column<&overview_row::monitor, &monitor::spec, &monitor_spec::tags>(
+          {.name = "tags",
+           .element = list,
+           .meaning = {"Their tags.", "Leurs étiquettes."},
+           .example = R"([["shop"]])"}),
+      column<&overview_row::day>(
+          {.name = "day",
+           .has_nulls = true,
+           .meaning = {"A digit for each of the last 48 half hours: 0 up, 1 degraded, 2 down, 3 "
+                       "maintenance, 4 not known; null when all are 0.",
+                       "Un chiffre pour chacune des 48 dernières demi-heures : 0 en ligne, 1 "
+                       "dégradé, 2 en panne, 3 maintenance, 4 inconnu ; null si tous valent 0."},
+           .example = "[null]"}),
+      column<&overview_row::certificate_expires_at>(
+          {.name = "certificate_expires_at",
+           .element = time,
+           .has_nulls = true,
+           .meaning = {"Null unless channels were warned of it.",
+                       "Null, sauf si les canaux en ont été avertis."},
+           .example = "[null]"}),
+  };
+  static constexpr resource<fleet_overview> all(table);
+  return all;
 }
-> ({.name = "id",
-    .element = id,
-    .meaning = {"Each list has one element for each monitor.",
-                "Chaque liste a un élément par moniteur."}}),
-    column < [](const overview_row& row) -> const auto& {
-  return row.monitor->spec.name;
-}
-> ({.name = "name", .meaning = {"Their names.", "Leurs noms."}, .example = R"(["Shop"])"}),
-    column < [](const overview_row& row) -> const auto& {
-  return row.monitor->spec.url;
-}
-> ({.name = "target",
-    .meaning = {"What they check.", "Ce qu'ils vérifient."},
-    .example = R"(["https://example.com"])"}),
-    column < [](const overview_row& row) -> const auto& {
-  return row.monitor->standing.state;
-}
-> ({.name = "state",
-    .choices = choice_names<monitor_state>,
-    .element = choice,
-    .meaning = {"Their states.", "Leurs états."},
-    .example = R"(["up"])"}),
-    column < [](const overview_row& row) -> const auto& {
-  return row.monitor->standing.since;
-}
-> ({.name = "state_since",
-    .element = time,
-    .meaning = {"Since when they have them.", "Depuis quand ils les ont."}}),
-    column < [](const overview_row& row) -> const auto& {
-  return row.monitor->standing.reason;
-}
-> ({.name = "reason",
-    .has_nulls = true,
-    .meaning = {"Why they are down, or null.", "Pourquoi ils sont en panne, ou null."},
-    .example = "[null]"}),
-    column<&overview_row::is_stale>({.name = "stale",
-                                     .element = boolean,
-                                     .meaning = {"As a monitor says it.",
-                                                 "Comme pour un moniteur."},
-                                     .example = "[false]"}),
-    column<&overview_row::response_time>(
-        {.name = "response_ms",
-         .element = integer,
-         .has_nulls = true,
-         .meaning = {"Of the latest check; null if it failed.",
-                     "De la dernière vérification ; null si elle a échoué."},
-         .example = "[234]"}),
-    column<uptime_text>({.name = "uptime_30d",
-                         .has_nulls = true,
-                         .meaning = {"Percentage by the monitor's states, which may differ a "
-                                     "little from that by its checks; or null.",
-                                     "Le pourcentage selon les états du moniteur, qui peut "
-                                     "différer un peu de celui de ses vérifications ; ou null."},
-                         .example = R"(["99.95"])"}),
-    column < [](const overview_row& row) -> const auto& {
-  return row.monitor->spec.interval;
-}
-> ({.name = "interval_seconds",
-    .element = integer,
-    .meaning = {"Their intervals.", "Leurs intervalles."},
-    .example = "[60]"}),
-    column < [](const overview_row& row) -> const auto& {
-  return row.monitor->spec.tags;
-}
-> ({.name = "tags",
-    .element = list,
-    .meaning = {"Their tags.", "Leurs étiquettes."},
-    .example = R"([["shop"]])"}),
-    column<&overview_row::day>(
-        {.name = "day",
-         .has_nulls = true,
-         .meaning = {"A digit for each of the last 48 half hours: 0 up, 1 degraded, 2 down, 3 "
-                     "maintenance, 4 not known; null when all are 0.",
-                     "Un chiffre pour chacune des 48 dernières demi-heures : 0 en ligne, 1 "
-                     "dégradé, 2 en panne, 3 maintenance, 4 inconnu ; null si tous valent 0."},
-         .example = "[null]"}),
-    column<&overview_row::certificate_expires_at>(
-        {.name = "certificate_expires_at",
-         .element = time,
-         .has_nulls = true,
-         .meaning = {"Null unless channels were warned of it.",
-                     "Null, sauf si les canaux en ont été avertis."},
-         .example = "[null]"}),
-};  // namespace
-static constexpr resource<fleet_overview> all(table);
-return all;
-}  // namespace statushive::rest
 
 std::string results_of(const monitor_pulse& pulse) {
   std::string digits;
