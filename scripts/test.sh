@@ -23,13 +23,9 @@ part "packages" install
 part "configuring" cmake --preset dev
 part "building with ASan and UBSan" cmake --build --preset dev
 
-# Where the system allows it, in a network of their own: examples in the documents name real sites.
-offline() {
-  if unshare --net true 2>/dev/null; then unshare --net sh -c 'ip link set lo up && exec "$@"' - "$@"; else "$@"; fi
-}
 jobs=$((2 * $(nproc)))
 if [ $# -gt 0 ]; then
-  part "tests" offline ctest --preset dev -j "$jobs" "$@"
+  part "tests" scripts/offline.sh ctest --preset dev -j "$jobs" "$@"
   exit
 fi
 
@@ -49,7 +45,7 @@ finish() {
 }
 
 failed=0
-part "tests" offline ctest --preset dev -j "$jobs" -LE sim || failed=$?
+part "tests" scripts/offline.sh ctest --preset dev -j "$jobs" -LE sim || failed=$?
 part "the rest of the simulations" finish "$simulations" build/dev/simulations.log || failed=$?
 part "the rest of layers and lint" finish "$layers_and_lint" build/dev/layers-and-lint.log || failed=$?
 exit "$failed"

@@ -26,13 +26,13 @@ target_compile_definitions(integration_test PRIVATE
                            STATUSHIVE_BROWSER_OUTPUT="${CMAKE_BINARY_DIR}/tests/public-page")
 
 function(statushive_integration_test name)
-  add_test(NAME integration/${name} COMMAND ${ARGN})
+  add_test(NAME integration/${name} COMMAND ${CMAKE_SOURCE_DIR}/scripts/offline.sh ${ARGN})
   set_tests_properties(integration/${name} PROPERTIES LABELS integration TIMEOUT 300
                        ENVIRONMENT "STATUSHIVE_BIN_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};${leak_options}")
 endfunction()
 
 foreach(suite IN LISTS integration_suites)
-  statushive_integration_test(${suite} integration_test --log_level=message --run_test=${suite}_test)
+  statushive_integration_test(${suite} $<TARGET_FILE:integration_test> --log_level=message --run_test=${suite}_test)
 endforeach()
 set_tests_properties(integration/cluster_faults integration/own_trouble PROPERTIES TIMEOUT 900)
 

@@ -1,5 +1,6 @@
 #include "tests/integration/nodes/nginx_server.hpp"
 
+#include <atomic>
 #include <filesystem>
 #include <fstream>
 #include <stdexcept>
@@ -37,14 +38,16 @@ bool is_listening(const std::string& host, int port) {
 }  // namespace
 
 int free_port() {
-  const int fd = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-  auto address = socket_address("127.0.0.1", 0);
-  socklen_t size = sizeof address;
-  const bool bound = ::bind(fd, reinterpret_cast<const sockaddr*>(&address), size) == 0 &&
-                     ::getsockname(fd, reinterpret_cast<sockaddr*>(&address), &size) == 0;
-  ::close(fd);
-  if (!bound) throw std::runtime_error("no free port");
-  return ntohs(address.sin_port);
+  // Below ip_local_port_range (ip(7)): of those the kernel may give the same to somebody else.
+  static std::atomic<int> next = 11'000 + ::getpid() % 20'000;
+  for (int port = next++; port < 32'768; port = next++) {
+    const int fd = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    const auto address = socket_address("127.0.0.1", port);
+    const bool bound = ::bind(fd, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0;
+    ::close(fd);
+    if (bound) return port;
+  }
+  throw std::runtime_error("no free port");
 }
 
 nginx_server::nginx_server(std::string host) : host_(std::move(host)), port_(free_port()) {

@@ -6,13 +6,14 @@ import path from 'node:path';
 export const email = 'admin@example.com';
 export const password = 'a password for tests';
 
+// Below ip_local_port_range (ip(7)): of those the kernel may give the same to somebody else.
+let nextPort = 11000 + process.pid % 20000;
+
 export function freePort() {
+  const port = nextPort++;
   return new Promise((resolve, reject) => {
-    const probe = net.createServer().on('error', reject);
-    probe.listen(0, '127.0.0.1', () => {
-      const {port} = probe.address();
-      probe.close(() => resolve(port));
-    });
+    const probe = net.createServer().on('error', (error) => (error.code === 'EADDRINUSE' ? resolve(freePort()) : reject(error)));
+    probe.listen(port, '127.0.0.1', () => probe.close(() => resolve(port)));
   });
 }
 
