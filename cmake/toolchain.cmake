@@ -36,9 +36,8 @@ add_library(statushive_warnings INTERFACE)
 # GCC takes a type of an unnamed namespace for one of a header when its source is included, as many at a time are.
 target_compile_options(statushive_warnings INTERFACE -Wall -Wextra -Wpedantic -Wshadow -Wconversion
                        $<$<COMPILE_LANG_AND_ID:CXX,GNU>:-Wno-subobject-linkage>
-                       # What std::stable_sort uses is deprecated, and clang no longer knows that it is libstdc++ that does
-                       # when its header is precompiled.
-                       "$<$<AND:$<COMPILE_LANG_AND_ID:CXX,Clang>,$<BOOL:$<TARGET_PROPERTY:PRECOMPILE_HEADERS_REUSE_FROM>>>:-Wno-deprecated-declarations>"
+                       # What std::stable_sort uses is deprecated, and clang does not always know that it is libstdc++ that does.
+                       $<$<COMPILE_LANG_AND_ID:CXX,Clang>:-Wno-deprecated-declarations>
                        $<$<BOOL:${STATUSHIVE_WERROR}>:-Werror>)
 
 # The standard headers that nearly every source reads, precompiled once: half of what a small source costs.

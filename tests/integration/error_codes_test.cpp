@@ -5,6 +5,7 @@
 #include <set>
 #include <sstream>
 
+#include <boost/json/parse.hpp>
 #include <boost/json/serialize.hpp>
 #include <boost/test/unit_test.hpp>
 #include <liboath/oath.h>
