@@ -29,8 +29,8 @@ inline constexpr size_t command_bytes_max = 256 * 1024;
 /// before the cluster has reached it, which it does when all members support it. 2: clusters of
 /// several nodes. 3: tags of monitors. 4: tcp monitors, accepted statuses, status pages in frames,
 /// day roll-ups with times. 5: notifications, `recover_after`. 6: merged incidents. 7:
-/// all_checks_level. 8: second factors.
-inline constexpr uint32_t feature_level = 8;
+/// all_checks_level. 8: second factors. 9: reliable_alerts_level.
+inline constexpr uint32_t feature_level = 9;
 
 /// Who asks for a change: either a user, perhaps through one of their API keys, or a node.
 struct principal {

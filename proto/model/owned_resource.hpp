@@ -13,6 +13,10 @@ namespace statushive {
 // What an account owns, and people plainly list, create, show, change and delete. A new kind is a
 // struct with rows() and a kind; store, routes, documents and commands follow from it.
 
+/// The feature level of the second alert policy: late outages, delivery failover, fallback rules,
+/// the end of certificate alerts, and descriptions of monitors.
+inline constexpr uint32_t reliable_alerts_level = 9;
+
 /// Of all kinds.
 inline constexpr size_t owned_name_characters_max = 200;
 

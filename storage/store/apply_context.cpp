@@ -4,6 +4,7 @@
 
 #include "storage/store/accounts/api_key_store.hpp"
 #include "storage/store/accounts/user_rows.hpp"
+#include "storage/store/cluster/cluster_store.hpp"
 
 namespace statushive::storage {
 namespace {
@@ -15,6 +16,11 @@ error denied(std::string reason, std::string message) {
 }
 
 }  // namespace
+
+bool apply_context::has_level(uint32_t level) const {
+  const auto reached = cluster_feature_level(rows);
+  return reached && *reached >= level;
+}
 
 result<void> apply_context::identify_actor() {
   const auto& who = actor();

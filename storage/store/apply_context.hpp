@@ -38,6 +38,10 @@ class apply_context {
   /// The revision of every resource that this command changes.
   [[nodiscard]] uint64_t revision() const { return index_; }
   [[nodiscard]] const principal& actor() const { return asked_.actor; }
+  /// Whether the cluster has reached the feature level. Nodes of two releases apply the same log
+  /// during an upgrade, so every change to what `apply` writes must depend on this. A read that
+  /// fails answers false; the transaction remembers it, and the node stops.
+  [[nodiscard]] bool has_level(uint32_t level) const;
 
   /// Checks that exactly one actor is named, that a user exists and belongs to the named account,
   /// and that an API key is the user's and still valid. Comes first. Errors: invalid_argument at
