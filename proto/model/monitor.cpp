@@ -4,6 +4,7 @@
 
 #include "proto/model/checks/accepted_statuses.hpp"
 #include "proto/model/checks/check_rows.hpp"
+#include "proto/model/owned_resource.hpp"
 #include "proto/model/checks/check_types.hpp"
 #include "proto/vocabulary/concatenated.hpp"
 
@@ -117,6 +118,18 @@ constexpr row common_rows[] = {
       .meaning = {"How many checks in a row must succeed to end an outage.",
                   "Le nombre de vérifications réussies de suite qui mettent fin à une panne."}},
      {.how = storing::unless_default, .since_level = 5}},
+    {48,
+     at<&spec::description>,
+     {.name = "description",
+      .form = text_form::lines,
+      .use = optional,
+      .is_nullable = true,
+      .is_sparse = true,
+      .high = 2000,
+      .fallback = "null",
+      .meaning = {"Plain text for your team, which alert templates can include.",
+                  "Un texte pour votre équipe, que les modèles d'alerte peuvent inclure."}},
+     {.since_level = reliable_alerts_level}},
     {9,
      at<&spec::retries>,
      {.name = "retries",

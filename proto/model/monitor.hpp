@@ -77,6 +77,7 @@ struct monitor_spec {
   std::string send;               ///< By a tcp check, once it is connected.
   std::string expect;             ///< In what a tcp check receives; empty: it waits for nothing.
   uint8_t recover_after = 1;      ///< Successes in a row that end an outage.
+  std::string description;        ///< Plain text for people, such as a link to a runbook.
 
   // checks/check_rows.hpp says what these mean. Secrets are sealed, except in the check engine.
   bool keywords_are_regex = false;

@@ -7,7 +7,8 @@ const record& alert_facts::rows() {
                           &alert_facts::name, &alert_facts::target, &alert_facts::severity,
                           &alert_facts::reason, &alert_facts::detail, &alert_facts::since,
                           &alert_facts::until, &alert_facts::failed_checks, &alert_facts::status,
-                          &alert_facts::acknowledged_by>();
+                          &alert_facts::acknowledged_by, &alert_facts::tags,
+                          &alert_facts::description, &alert_facts::is_late>();
 }
 const record& summary_line::rows() {
   return record::numbered<"summary line", &summary_line::kind, &summary_line::facts>();

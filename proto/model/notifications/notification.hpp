@@ -114,6 +114,10 @@ struct alert_facts {
   uint32_t failed_checks = 0;
   std::optional<incident_status> status;
   std::string acknowledged_by;
+  // These stay empty below reliable_alerts_level.
+  std::vector<std::string> tags;  ///< The monitor's tags.
+  std::string description;        ///< The monitor's description.
+  bool is_late = false;           ///< The outage was committed only after it had ended.
 
   static const record& rows();
   friend bool operator==(const alert_facts&, const alert_facts&) = default;

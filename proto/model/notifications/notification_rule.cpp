@@ -130,6 +130,14 @@ constexpr row spec_rows[] = {
       .fallback = "\"UTC\"",
       .meaning = {"The IANA time zone of the quiet hours.", "Le fuseau IANA des heures calmes."}}},
     {12, at<&spec::offsets>},
+    {13,
+     at<&spec::is_fallback>,
+     {.name = "fallback",
+      .use = optional,
+      .fallback = "false",
+      .meaning = {"Whether it matches only what no other rule matches.",
+                  "Si elle ne vaut que pour ce qu'aucune autre règle ne couvre."}},
+     {.since_level = reliable_alerts_level}},
 };
 
 std::optional<int> number_below(std::string_view digits, int bound) {
@@ -180,6 +188,11 @@ result<void> validate(const notification_rule_spec& spec) {
   if (spec.repeat.count() > 0 && spec.repeat < repeat_min) {
     return invalid_field("repeat_seconds", "is " + std::to_string(spec.repeat.count()) +
                                                ", 0 or 60 to 604800 is allowed");
+  }
+  if (spec.is_fallback && !(spec.monitors.empty() && spec.tags.empty())) {
+    return invalid_field("fallback", "is true, but the rule names monitors or tags")
+        .hinting("a fallback rule covers what no other rule matches: remove its monitor_ids and "
+                 "tags, or set fallback to false");
   }
   if (spec.quiet_hours.empty() || hours_in(spec.quiet_hours)) return {};
   return invalid_field("quiet_hours", "is '" + spec.quiet_hours +

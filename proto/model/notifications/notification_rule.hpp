@@ -43,6 +43,7 @@ struct notification_rule_spec {
   std::string time_zone = "UTC";
   /// Of the zone, oldest first: nodes differ in their tzdata, so `apply` looks up no zone.
   std::vector<zone_offset> offsets;
+  bool is_fallback = false;  ///< It matches only what no other kind of rule matches.
 
   static const record& rows();
   friend bool operator==(const notification_rule_spec&, const notification_rule_spec&) = default;
@@ -56,10 +57,10 @@ struct notification_rule_spec {
       .full = "too_many_notification_rules",
       .per_account_max = 100,
       .example = R"({"name":"Shop","tags":["shop"],"repeat_seconds":3600})",
-      .columns = "name tags severities wait_seconds repeat_seconds quiet_hours",
+      .columns = "name fallback tags severities wait_seconds repeat_seconds quiet_hours",
       .group = {"Notification rules", "Règles de notification"},
       .lists = {"Lists the account's rules, by name.", "Énumère les règles du compte, par nom."},
-      .creates = {"Creates a rule: once there are rules, only outages that match one are told.",
+      .creates = {"Creates a rule. Once there are rules, only outages that match one send alerts.",
                   "Crée une règle : dès qu'il y en a, seules les pannes qui correspondent à l'une "
                   "d'elles sont signalées."},
       .shows = {"Shows a rule.", "Affiche une règle."},
