@@ -18,6 +18,6 @@ statushive_library(
     accounts/session_store.cpp cluster/settings_store.cpp cluster/shard_store.cpp pages/status_page_store.cpp tables.cpp
     monitors/transition_store.cpp accounts/user_rows.cpp accounts/user_store.cpp
     notifications/alert_store.cpp notifications/channel_store.cpp notifications/comparison.cpp notifications/delivery_store.cpp notifications/notification_rows.cpp
-    notifications/outbox.cpp notifications/review_store.cpp notifications/storms.cpp notifications/subscriber_store.cpp
+    notifications/outbox.cpp notifications/review_store.cpp notifications/routing.cpp notifications/storms.cpp notifications/subscriber_store.cpp
   APART row_check.cpp accounts/session_store.cpp
   PUBLIC storage_database proto_model)

@@ -191,8 +191,9 @@ result<void> validate(const notification_rule_spec& spec) {
   }
   if (spec.is_fallback && !(spec.monitors.empty() && spec.tags.empty())) {
     return invalid_field("fallback", "is true, but the rule names monitors or tags")
-        .hinting("a fallback rule covers what no other rule matches: remove its monitor_ids and "
-                 "tags, or set fallback to false");
+        .hinting(
+            "a fallback rule covers what no other rule matches: remove its monitor_ids and "
+            "tags, or set fallback to false");
   }
   if (spec.quiet_hours.empty() || hours_in(spec.quiet_hours)) return {};
   return invalid_field("quiet_hours", "is '" + spec.quiet_hours +

@@ -165,6 +165,16 @@ result<void> heed_events(apply_context& context) {
   return {};
 }
 
+void describe(alert_facts& facts, const monitor& subject, const apply_context& context) {
+  facts.subject = subject_id(subject.id.bytes());
+  facts.name = subject.spec.name;
+  facts.target = subject.spec.url.substr(0, subject.spec.url.find_first_of("?#"));
+  facts.severity = subject.spec.incident_severity;
+  if (!context.has_level(reliable_alerts_level)) return;
+  facts.tags = subject.spec.tags;
+  facts.description = subject.spec.description;
+}
+
 void observe(outbox& box, const monitor& subject) {
   using enum monitor_state;
   const auto state = subject.standing.state;
@@ -172,9 +182,7 @@ void observe(outbox& box, const monitor& subject) {
   auto about = alert_for(box, subject.account, subject.id.bytes(), state == down);
   if (!about) return;
   auto& facts = about->facts;
-  facts.name = subject.spec.name;
-  facts.target = subject.spec.url.substr(0, subject.spec.url.find_first_of("?#"));
-  facts.severity = subject.spec.incident_severity;
+  describe(facts, subject, box.context);
   about->monitors = {subject.id};
   about->tags = subject.spec.tags;
   const auto level = state == down                      ? alert_level::wrong

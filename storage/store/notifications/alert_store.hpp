@@ -10,6 +10,9 @@ namespace statushive::storage {
 /// nothing for an account without channels, and so nothing below feature level 5.
 [[nodiscard]] result<void> heed_events(apply_context& context);
 
+/// Fills in what messages say about the monitor itself, as opposed to its outage.
+void describe(alert_facts& facts, const monitor& subject, const apply_context& context);
+
 void observe(outbox& box, const monitor& subject);
 void observe(outbox& box, const report_trouble& trouble);
 

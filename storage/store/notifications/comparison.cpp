@@ -2,40 +2,14 @@
 
 #include <algorithm>
 
+#include "storage/store/notifications/routing.hpp"
 #include "storage/store/notifications/storms.hpp"
 
 namespace statushive::storage {
 namespace {
 
-template <class T>
-bool is_among(const T& one, const std::vector<T>& all) {
-  return std::ranges::find(all, one) != all.end();
-}
-
-template <class T>
-bool overlap(const std::vector<T>& some, const std::vector<T>& others) {
-  return std::ranges::find_first_of(some, others) != some.end();
-}
-
 void bring_forward(std::optional<timestamp>& moment, timestamp to) {
   moment = std::min(moment.value_or(to), to);
-}
-
-bool matches(const notification_rule_spec& rule, const alert& about) {
-  if (!rule.severities.empty() && !is_among(about.facts.severity, rule.severities)) return false;
-  return (rule.monitors.empty() && rule.tags.empty()) || overlap(rule.monitors, about.monitors) ||
-         overlap(rule.tags, about.tags);
-}
-
-/// How long the rule lets the channel wait; nothing if it never tells it.
-std::optional<std::chrono::seconds> delay_of(const notification_rule_spec& rule,
-                                             const channel_id& whose) {
-  std::optional<std::chrono::seconds> delay;
-  for (const auto& step : rule.steps) {
-    if (is_among(whose, step.channels)) delay = std::min(delay.value_or(step.after), step.after);
-  }
-  if (is_among(whose, rule.channels) || (rule.channels.empty() && !delay)) return rule.wait;
-  return delay ? std::optional(std::max(*delay, rule.wait)) : delay;
 }
 
 class comparison {
@@ -44,7 +18,9 @@ class comparison {
       : box_(box),
         about_(about),
         now_(box.context.now()),
-        audience_(box.audience_of(about.account)) {}
+        audience_(box.audience_of(about.account)),
+        rules_(
+            matching_rules(audience_.rules, {about.monitors, about.tags, about.facts.severity})) {}
 
   void run() {
     if (!about_.changes.empty() && has_come(about_.changes.back() + unstable_window))
@@ -88,16 +64,15 @@ class comparison {
 
   [[nodiscard]] wishes wishes_for(const channel& to, const told_channel& told) const {
     const auto& facts = about_.facts;
-    if (!to.spec.active || !to.spec.page.is_nil() || facts.subject.bytes() == to.id.bytes())
-      return {};
+    if (!takes_alerts(to) || facts.subject.bytes() == to.id.bytes()) return {};
     // No rule may hide that alerts are in danger.
     const bool is_ours = facts.topic == alert_topic::node || facts.topic == alert_topic::delivery;
     if (is_ours || audience_.rules.empty()) return {now_, {}};
     wishes all;
-    for (const auto& stored : audience_.rules) {
-      const auto& rule = stored.spec;
+    for (const auto* matching : rules_) {
+      const auto& rule = *matching;
       const auto delay = delay_of(rule, to.id);
-      if (!delay || !matches(rule, about_)) continue;
+      if (!delay) continue;
       if (is_certificate() && *delay > rule.wait) continue;
       const auto earliest = facts.severity == incident_severity::critical
                                 ? now_
@@ -195,6 +170,7 @@ class comparison {
   alert& about_;
   const timestamp now_;
   const audience& audience_;
+  const std::vector<const notification_rule_spec*> rules_;
   bool is_acknowledged_ = false;
 };
 
