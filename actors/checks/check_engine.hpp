@@ -98,6 +98,9 @@ class check_engine {
     // The bounds, of all threads together.
     size_t queued_max = 0;
     size_t in_flight_max = 0;
+    /// When the thread that has stood still longest last finished a turn. An idle one turns each
+    /// second.
+    std::chrono::steady_clock::time_point turned_at = {};
     static const figure_rows<statistics> figures;
   };
   [[nodiscard]] virtual statistics counters() const = 0;

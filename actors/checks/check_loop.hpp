@@ -99,6 +99,7 @@ class check_loop final : running_check::owner {
   std::atomic<uint64_t> started_{0};
   std::atomic<uint64_t> finished_{0};
   std::atomic<uint64_t> refused_{0};
+  std::atomic<steady_time> turned_at_{std::chrono::steady_clock::now()};
   std::thread thread_;
 };
 

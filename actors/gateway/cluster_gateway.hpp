@@ -54,7 +54,7 @@ class cluster_gateway : public cluster_operations, public replica_position {
   virtual void members(const caller& who, reply<std::vector<member_report>> answer) = 0;
   virtual void shards(const caller& who, reply<std::vector<shard_report>> answer) = 0;
   /// Whether this node can serve: it knows a leader and its storage takes writes. Does not block.
-  /// Errors: unavailable with the reason (`no_leader`, `no_space`, `stopping`).
+  /// Errors: unavailable with the reason (`no_leader`, `no_space`, `stalled`, `stopping`).
   [[nodiscard]] virtual result<void> readiness() const = 0;
 };
 

@@ -108,6 +108,17 @@ struct consensus_status {
   /// When this node last heard of a leader; now, if it leads with a majority. Nothing if never.
   std::optional<steady_time> leader_heard;
   std::chrono::nanoseconds suspended_before{};  ///< time_suspended() at that moment.
+  /// The highest commit index that a leader has sent to this node since its start.
+  uint64_t leader_commit_index = 0;
+  /// Times at which this node, as the leader, found that a member no longer has entries that it had
+  /// confirmed, and the latest such member.
+  uint64_t rollbacks_total = 0;
+  node_id rolled_back = {};
+  /// What the consensus thread is doing at the moment of the call. It makes no progress while it is
+  /// not idle and `steps` stays the same.
+  enum class activity : uint8_t { idle, logging, applying };
+  activity doing = activity::idle;
+  uint64_t steps = 0;
   static const figure_rows<consensus_status> figures;
 };
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <atomic>
 #include <deque>
 #include <memory>
 #include <mutex>
@@ -91,6 +92,8 @@ class consensus_driver {
   void answer(std::vector<settled_proposal>& settled);
   void answer(std::vector<barrier_done> waiting, const result<void>& outcome);
   void publish_status();
+  /// For consensus_status::doing and steps.
+  void begin_step(consensus_status::activity what);
 
   const consensus_options options_;
   state_machine& machine_;
@@ -100,6 +103,9 @@ class consensus_driver {
   queue_budget barrier_budget_;
   std::deque<proposal> queued_;
   pending_proposals pending_;
+
+  std::atomic<consensus_status::activity> doing_{consensus_status::activity::idle};
+  std::atomic<uint64_t> steps_{0};
 
   mutable std::mutex status_mutex_;
   /// Why nothing is served any more. Written under status_mutex_, which other threads read it

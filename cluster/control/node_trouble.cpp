@@ -16,6 +16,11 @@ bool is_blinding(const node_troubles& all) {
   return std::ranges::any_of(all, &node_trouble::is_blinding);
 }
 
+const node_trouble* find_stall(const node_troubles& all) {
+  const auto found = std::ranges::find_if(all, &node_trouble::is_stalled);
+  return found == all.end() ? nullptr : &*found;
+}
+
 std::string encode(const node_troubles& all) {
   v1::NodeTroubles message;
   for (const auto& one : all) {
@@ -23,6 +28,7 @@ std::string encode(const node_troubles& all) {
     told.set_what(one.what);
     told.set_remedy(one.remedy);
     told.set_is_blinding(one.is_blinding);
+    told.set_is_stalled(one.is_stalled);
   }
   return message.SerializeAsString();
 }
@@ -37,7 +43,7 @@ result<node_troubles> decode_node_troubles(std::string_view bytes) {
   for (const auto& told : message.troubles()) {
     if (told.what().size() > text_bytes_max || told.remedy().size() > text_bytes_max)
       return corrupt("a node's troubles");
-    all.push_back({told.what(), told.remedy(), told.is_blinding()});
+    all.push_back({told.what(), told.remedy(), told.is_blinding(), told.is_stalled()});
   }
   return all;
 }

@@ -84,6 +84,9 @@ class data_directory {
   [[nodiscard]] const std::vector<known_member>& first_peers() const { return first_peers_; }
   /// Synced on return. Errors: failed_precondition `data_dir_unwritable`.
   [[nodiscard]] result<void> mark_founded();
+  /// The next start counts on from `incarnation` at least: the cluster knows of starts that a
+  /// directory from an old snapshot does not. Errors: failed_precondition `data_dir_unwritable`.
+  [[nodiscard]] result<void> raise_incarnation(uint64_t incarnation);
   [[nodiscard]] std::string control_path() const { return path_ + "/control"; }
   [[nodiscard]] std::string heartbeats_path() const { return path_ + "/heartbeats"; }
   /// Where a salvage makes the heartbeats that are to come into their place.

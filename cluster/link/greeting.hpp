@@ -22,6 +22,10 @@ struct greeting {
   node_id node;
   uint64_t incarnation = 0;
   std::array<size_t, link_streams> windows = link_windows;
+  /// Random for each start, because two copies of a data directory count the same incarnations.
+  /// Nodes below feature level 9 send neither this nor the address.
+  uint64_t process = 0;
+  std::string address = {};  ///< HOST:PORT where it listens, for messages to operators.
 
   friend bool operator==(const greeting&, const greeting&) = default;
 };
@@ -36,7 +40,8 @@ enum class farewell_reason : uint8_t {
   stopping = 1,
   removed = 2,  ///< Whom it is said to is no member any more.
   refused = 3,
-  call_you = 4  ///< Whom it is said to does not dial in this pair; it will be dialled.
+  call_you = 4,  ///< Whom it is said to does not dial in this pair; it will be dialled.
+  duplicate = 5  ///< Another process with the receiver's identity is connected.
 };
 
 /// The body of bye.

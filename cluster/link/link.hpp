@@ -115,6 +115,10 @@ class link {
     uint64_t received_bytes = 0;
     uint64_t refused = 0;  ///< Messages, for want of credit.
     std::array<size_t, link_streams> outstanding_bytes{};
+    /// Where a second process with the peer's identity runs, which is refused; else empty.
+    std::string duplicate_at = {};
+    /// The peer refuses this process, because it is connected to another one with this identity.
+    bool refuses_as_duplicate = false;
     static const figure_rows<peer_statistics> figures;
   };
   [[nodiscard]] virtual std::vector<peer_statistics> peers() const = 0;

@@ -49,6 +49,9 @@ class peer_channel {
   [[nodiscard]] bool take_in(link_stream on, size_t bytes);
   void note(steady_time heard) { last_heard_ = heard.time_since_epoch().count(); }
   void note(std::chrono::microseconds round_trip) { round_trip_us_ = round_trip.count(); }
+  /// For the fields of the same names in statistics().
+  void set_duplicate_at(std::string address);
+  void set_refuses_as_duplicate(bool does);
 
  private:
   struct lane {
@@ -78,6 +81,8 @@ class peer_channel {
   uint64_t sent_bytes_ = 0;
   uint64_t received_bytes_ = 0;
   uint64_t refused_ = 0;
+  std::string duplicate_at_;
+  bool refuses_as_duplicate_ = false;
   std::array<lane, link_streams> lanes_;
 };
 

@@ -65,6 +65,8 @@ class session {
   [[nodiscard]] bool tick(steady_time now);
   /// This process did not run for a while: that is nobody else's silence.
   void forgive(steady_time now);
+  /// Makes the peer answer, or its machine reset the connection. REQUIRES: is_up()
+  void ping(steady_time now);
   /// Ends the session.
   void say_bye(down_reason why, const farewell& words);
   /// Ends the session as well.

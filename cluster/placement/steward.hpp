@@ -60,6 +60,9 @@ class steward {
   /// What is wrong with this node from now on. While one of these troubles is blinding, others have
   /// its shards, where they can. Any thread.
   void report(node_troubles own);
+  /// The same for the parts of this node that make no progress. They are reported separately,
+  /// because the thread that calls report() may be among them. Any thread.
+  void report_stalls(node_troubles own);
   /// Of this node, and of all others while it leads. Any thread.
   [[nodiscard]] std::map<node_id, node_troubles> troubles() const;
   /// Ends the thread; nothing is called any more when it returns. Idempotent.
@@ -81,6 +84,7 @@ class steward {
     uint64_t commands_failed = 0;
     size_t moves_under_way = 0;   ///< Shards with a live replica that is not in sync, now.
     size_t shards_ownerless = 0;  ///< Now, whose owner is gone.
+    size_t nodes_stalled = 0;     ///< Now, that ask for their lease but make no progress.
     static const figure_rows<statistics> figures;
   };
   [[nodiscard]] statistics counters() const;

@@ -32,6 +32,10 @@ namespace statushive::cluster {
 /// An entry leaves a node only once it is synced there. So after a crash a node never writes
 /// another entry under a number that others have already.
 ///
+/// A node whose disk was restored from a snapshot has lost entries of its own epoch. The replicas
+/// see that in its tails and send them back. It appends them like its own, so they keep their
+/// numbers if it has written nothing in between (see recovery()).
+///
 /// Deterministic: without threads, clocks and sockets. Its shell is the replicator.
 class journal_replication {
  public:
@@ -80,6 +84,13 @@ class journal_replication {
   /// replica in sync where there is any; nothing for others' shards.
   [[nodiscard]] std::optional<storage::journal_position> durable(shard_number shard) const;
 
+  /// What stands in the way of writing to the shards owned here, after a start.
+  struct own_recovery {
+    size_t unanswered = 0;  ///< Shards with a replica that has not said yet what it has.
+    size_t lacking = 0;     ///< Shards with a replica that has more of the current epoch.
+  };
+  [[nodiscard]] own_recovery recovery() const;
+
   struct statistics {
     uint64_t messages_sent = 0;
     uint64_t bytes_sent = 0;
@@ -89,7 +100,8 @@ class journal_replication {
     uint64_t entries_received = 0;  ///< Given to the journal here.
     uint64_t entries_repeated = 0;  ///< That were here already.
     uint64_t entries_fenced = 0;    ///< From a node that does not own the shard.
-    uint64_t entries_refused = 0;   ///< That are damaged, too old, or of an epoch written here.
+    uint64_t entries_refused = 0;   ///< That are damaged, too old, or were written here.
+    uint64_t entries_regained = 0;  ///< Of its own epochs, which this node had lost.
     uint64_t messages_invalid = 0;
     uint64_t gaps = 0;       ///< Entries that a replica needed were gone.
     uint64_t no_credit = 0;  ///< Messages that had to wait.
@@ -129,6 +141,8 @@ class journal_replication {
     std::set<epoch> own;         ///< Written by this process.
     std::map<node_id, shard_feed> feeds;
     std::optional<uint64_t> durable;  ///< Of the row's epoch.
+    /// Up to where the owner has lost entries of the row's epoch that this node has; 0 for none.
+    uint64_t owner_lacks = 0;
 
     // What comes from others.
     size_t in_flight = 0;             ///< Entries.

@@ -13,9 +13,9 @@ class replication_host {
  public:
   virtual ~replication_host() = default;
 
-  /// Another node's entry, for the journal here under its own number. What became of it comes by
-  /// journal_replication::settled, in the order of these calls for each shard. False when there is
-  /// no room.
+  /// Another node's entry, for the journal here under its own number, or under the next one if its
+  /// seq is 0. What became of it comes by journal_replication::settled, in the order of these calls
+  /// for each shard. False when there is no room.
   [[nodiscard]] virtual bool write(storage::journal_entry entry) = 0;
   /// Changes of in-sync sets, for the replicated state; journal_replication::proposed says that
   /// there is an answer.

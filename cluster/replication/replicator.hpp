@@ -49,6 +49,9 @@ class replicator {
   void start(storage::journal_writer& writer);
   /// Rows of the shard table as they are now; those that did not change may be among them.
   void assign(std::vector<shard> rows);
+  /// journal_replication::recovery, after the rows assigned so far. Waits for the replicator's
+  /// thread; nothing if that does not answer within a second.
+  [[nodiscard]] std::optional<journal_replication::own_recovery> recovery();
   /// Ends both threads; nothing is sent or written any more. Idempotent.
   void stop();
 

@@ -37,6 +37,7 @@ struct cluster_picture {
  private:
   /// Null when nobody counts or hears the node.
   [[nodiscard]] const cluster::member_sight* sight_of(node_id id) const;
+  /// Whether it is connected and makes progress.
   [[nodiscard]] bool is_up(node_id id) const;
   /// What is wrong with the shards, as reasons of bad health.
   void judge_shards(cluster_health& into) const;

@@ -74,6 +74,7 @@ class control_cluster_gateway final : public cluster_gateway {
   const storage::disk_space& space_;
   const node_id self_;
   const std::string version_;
+  const std::function<std::map<node_id, cluster::node_troubles>()> troubles_;  ///< May be null.
   job_thread late_requests_;
   cluster::cluster_observer observer_;  ///< Ends first: it calls back.
 };

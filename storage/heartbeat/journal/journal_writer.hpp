@@ -58,6 +58,9 @@ class journal_writer {
     uint64_t shed = 0;     ///< Heartbeats that were not written, whatever the reason.
     uint64_t syncs = 0;
     uint64_t failures = 0;  ///< Writes that failed for good: one, since the node then ends.
+    /// The thread is writing or syncing. It makes no progress while `rounds` stays the same.
+    bool is_working = false;
+    uint64_t rounds = 0;
     static const figure_rows<statistics> figures;
   };
   [[nodiscard]] statistics counters() const;
