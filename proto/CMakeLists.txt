@@ -3,10 +3,10 @@ add_subdirectory(v1)
 statushive_library(
   proto/vocabulary
   HEADERS
-    concatenated.hpp enum_names.hpp error.hpp event_position.hpp figures.hpp histogram.hpp ids.hpp manual_page.hpp network.hpp open_files.hpp overloaded.hpp random.hpp result.hpp
+    concatenated.hpp enum_names.hpp error.hpp event_position.hpp figures.hpp histogram.hpp ids.hpp manual_page.hpp network.hpp open_files.hpp overloaded.hpp proxy.hpp random.hpp result.hpp
     text.hpp time.hpp worker.hpp
   SOURCES
-    error.cpp event_position.cpp figures.cpp histogram.cpp ids.cpp manual_page.cpp network.cpp open_files.cpp random.cpp text.cpp time.cpp url.cpp worker.cpp
+    error.cpp event_position.cpp figures.cpp histogram.cpp ids.cpp manual_page.cpp network.cpp open_files.cpp proxy.cpp random.cpp text.cpp time.cpp url.cpp worker.cpp
   APART url.cpp
   PRIVATE Boost::url PkgConfig::libidn2)
 if(STATUSHIVE_TEST_CLOCK)

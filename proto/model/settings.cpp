@@ -2,8 +2,24 @@
 
 #include <algorithm>
 
+#include "proto/model/owned_resource.hpp"
+#include "proto/vocabulary/proxy.hpp"
+
 namespace statushive {
 namespace {
+
+constexpr row settings_rows[] = {
+    {1, at<&settings::allow_targets>},
+    {2, at<&settings::default_plan>},
+    {3, at<&settings::require_apikey>},
+    {4, at<&settings::shard_count>},
+    {5, at<&settings::replication_factor>},
+    {6, at<&settings::timing>},
+    {7, at<&settings::cors_origins>},
+    {8, at<&settings::anon_key>},
+    {9, at<&settings::revision>},
+    {10, at<&settings::notification_proxy>, {}, {.since_level = reliable_alerts_level}},
+};
 
 constexpr row patch_rows[] = {
     {1, at<&settings_patch::allow_targets>},
@@ -13,6 +29,7 @@ constexpr row patch_rows[] = {
     {5, at<&settings_patch::anon_key>},
     {6, at<&settings_patch::replication_factor>, {}, {.since_level = 2}},
     {7, at<&settings_patch::timing>, {}, {.since_level = 2}},
+    {8, at<&settings_patch::notification_proxy>, {}, {.since_level = reliable_alerts_level}},
 };
 
 /// A longer one that is wrong is not repeated in the error.
@@ -31,13 +48,20 @@ bool is_origin(std::string_view text) {
   return target && text.find_first_of("/?#@ ", scheme_end + 3) == std::string_view::npos;
 }
 
+/// Settings are shown and stored as they are, so they cannot hold a password.
+result<void> check_notification_proxy(const std::string& text) {
+  if (text.empty()) return {};
+  const auto proxy = parse_proxy(text, "notification_proxy");
+  if (!proxy) return proxy.failure();
+  if (!proxy->has_login()) return {};
+  return invalid_field("notification_proxy", "has a login, but cluster settings are not secret")
+      .hinting("put the address with its login into the setting proxy of each channel instead");
+}
+
 }  // namespace
 
 const record& settings::rows() {
-  return record::numbered<"settings", &settings::allow_targets, &settings::default_plan,
-                          &settings::require_apikey, &settings::shard_count,
-                          &settings::replication_factor, &settings::timing, &settings::cors_origins,
-                          &settings::anon_key, &settings::revision>();
+  return record::of<settings, settings_rows, "settings">();
 }
 const record& settings_patch::rows() {
   return record::of<settings_patch, patch_rows, "settings patch">();
@@ -63,6 +87,7 @@ settings settings_patch::applied_to(settings current) const {
   if (anon_key) current.anon_key = *anon_key;
   if (replication_factor) current.replication_factor = *replication_factor;
   if (timing) current.timing = *timing;
+  if (notification_proxy) current.notification_proxy = *notification_proxy;
   return current;
 }
 
@@ -90,6 +115,7 @@ result<void> validate(const settings& value) {
                                                    ", 1 to " + std::to_string(replicas_max) +
                                                    " are allowed");
   }
+  if (auto sound = check_notification_proxy(value.notification_proxy); !sound) return sound;
   if (value.anon_key.empty() && !value.require_apikey) return {};
   const auto length = value.anon_key.size();
   if (length < anon_key_characters_min || length > anon_key_characters_max ||

@@ -34,6 +34,8 @@ struct settings {
   /// Empty in clusters of before there was one, until a node gives them one.
   std::string anon_key;
   uint64_t revision = 0;  ///< Log index of the last change.
+  /// The proxy of channels that name none, as parse_proxy reads it, without a login; may be empty.
+  std::string notification_proxy = {};
 
   [[nodiscard]] bool is_sound() const;
   static const record& rows();
@@ -49,6 +51,7 @@ struct settings_patch {
   std::optional<std::string> anon_key;
   std::optional<uint8_t> replication_factor;
   std::optional<timing_profile> timing;
+  std::optional<std::string> notification_proxy = {};
 
   [[nodiscard]] settings applied_to(settings current) const;
 

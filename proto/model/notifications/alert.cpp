@@ -22,11 +22,11 @@ const record& storm::rows() {
                           &storm::summary_at, &storm::summarised_at>();
 }
 const record& channel_state::rows() {
-  return record::numbered<"channel state", &channel_state::account, &channel_state::waiting,
-                          &channel_state::has_expiry_review, &channel_state::refusals,
-                          &channel_state::has_delivered, &channel_state::is_failing,
-                          &channel_state::storm, &channel_state::confirmations_since,
-                          &channel_state::confirmations>();
+  return record::numbered<
+      "channel state", &channel_state::account, &channel_state::waiting,
+      &channel_state::has_expiry_review, &channel_state::refusals, &channel_state::has_delivered,
+      &channel_state::is_failing, &channel_state::storm, &channel_state::confirmations_since,
+      &channel_state::confirmations, &channel_state::last_failure, &channel_state::sending_shard>();
 }
 const record& outbox_entry::rows() {
   return record::numbered<"outbox entry", &outbox_entry::subject, &outbox_entry::kind,

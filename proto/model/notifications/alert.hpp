@@ -103,6 +103,11 @@ struct channel_state {
   statushive::storm storm;
   timestamp confirmations_since;  ///< Mails that visitors asked for, within an hour.
   uint32_t confirmations = 0;
+  // These stay empty below reliable_alerts_level.
+  /// The latest attempt, if it failed. A success and a change of the settings clear it.
+  std::optional<delivery_attempt> last_failure = {};
+  /// The shard whose owner sends for the channel, after a node failed to; none: the channel's own.
+  std::optional<uint16_t> sending_shard = {};
 
   static const record& rows();
   friend bool operator==(const channel_state&, const channel_state&) = default;

@@ -1,6 +1,21 @@
 #include "proto/model/notifications/notification.hpp"
 
+#include "proto/model/owned_resource.hpp"
+
 namespace statushive {
+namespace {
+
+constexpr row attempt_rows[] = {
+    {1, at<&delivery_attempt::at>},
+    {2, at<&delivery_attempt::node>},
+    {3, at<&delivery_attempt::outcome>},
+    {4, at<&delivery_attempt::status>},
+    {5, at<&delivery_attempt::words>},
+    {6, at<&delivery_attempt::took>},
+    {7, at<&delivery_attempt::blocked_address>, {}, {.since_level = reliable_alerts_level}},
+};
+
+}  // namespace
 
 const record& alert_facts::rows() {
   return record::numbered<"alert facts", &alert_facts::subject, &alert_facts::topic,
@@ -19,9 +34,7 @@ const record& storm_summary::rows() {
                           &storm_summary::lines>();
 }
 const record& delivery_attempt::rows() {
-  return record::numbered<"delivery attempt", &delivery_attempt::at, &delivery_attempt::node,
-                          &delivery_attempt::outcome, &delivery_attempt::status,
-                          &delivery_attempt::words, &delivery_attempt::took>();
+  return record::of<delivery_attempt, attempt_rows, "delivery attempt">();
 }
 const record& notification::rows() {
   return record::numbered<
@@ -31,7 +44,7 @@ const record& notification::rows() {
       &notification::state, &notification::expires_at, &notification::due_at,
       &notification::claimed_by, &notification::claimed_at, &notification::is_overtaken,
       &notification::is_plain, &notification::parts_done, &notification::attempt_count,
-      &notification::attempts, &notification::kept>();
+      &notification::attempts, &notification::kept, &notification::unconfirmed_attempts>();
 }
 const record& subscriber::rows() {
   return record::numbered<"subscriber", &subscriber::id, &subscriber::page, &subscriber::email,

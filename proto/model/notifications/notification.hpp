@@ -151,6 +151,7 @@ struct delivery_attempt {
   uint16_t status = 0;  ///< Of HTTP or SMTP; 0: there was no answer.
   std::string words;    ///< The provider's: one line of at most attempt_words_max bytes.
   std::chrono::milliseconds took{0};
+  std::string blocked_address = {};  ///< The address that the guard refused; usually empty.
 
   static const record& rows();
   friend bool operator==(const delivery_attempt&, const delivery_attempt&) = default;
@@ -186,6 +187,7 @@ struct notification {
   uint32_t attempt_count = 0;
   std::vector<delivery_attempt> attempts;  ///< The latest attempts_kept, oldest first.
   json_text kept;                          ///< Of the answer, for later messages of the thread.
+  uint32_t unconfirmed_attempts = 0;       ///< Attempts that failed but may have arrived.
 
   static const record& rows();
   friend bool operator==(const notification&, const notification&) = default;

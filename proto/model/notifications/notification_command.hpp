@@ -30,10 +30,14 @@ struct retry_notification {
 
 // The rest is for nodes.
 
-/// The owner of the channel's shard is about to send these.
+/// The node that sends for the channel is about to send these.
 struct claim_notifications {
   channel_id channel;
   std::vector<notification_id> ids;
+  /// The node is still sending them, and only extends the claims that it has.
+  bool is_renewal = false;
+  /// The channel is broken. What was gathered for it may become a message to probe it with.
+  bool is_probe = false;
 
   static const record& rows();
   friend bool operator==(const claim_notifications&, const claim_notifications&) = default;
@@ -45,6 +49,9 @@ struct delivery_report {
   std::optional<timestamp> retry_at;  ///< None: the outcome is the last word.
   uint32_t parts_done = 0;
   json_text kept;
+  bool may_have_arrived = false;  ///< The message left, but the provider did not confirm it.
+  bool hands_over = false;        ///< The failure may be this node's, so another should try next.
+  bool is_probe = false;          ///< The attempt began while the channel was broken.
 
   static const record& rows();
   friend bool operator==(const delivery_report&, const delivery_report&) = default;

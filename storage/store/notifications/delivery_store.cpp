@@ -25,7 +25,7 @@ void add_attempt(notification& message, const delivery_report& report) {
 void draw_conclusions(outbox& box, const channel& to, const notification& message,
                       const delivery_report& report) {
   using enum delivery_outcome;
-  const auto& [at, node, outcome, status, words, took] = report.attempt;
+  const auto& [at, node, outcome, status, words, took, blocked] = report.attempt;
   auto& state = box.state_of(to.id, to.account);
   const bool is_test = message.kind == notification_kind::test;
   const bool is_own = message.subscriber.is_nil();
