@@ -77,10 +77,14 @@ result<std::optional<envelope>> envelope_of(const storage::table_reader& state,
   if (!rules) return rules.failure();
   envelope made{
       **found, (*found)->trial.value_or(to), {}, {}, address_policy(rules->allow_targets)};
+  made.cluster_proxy = rules->notification_proxy;
   if (made.message.thread != id) {
     const auto first = find_notification(state, made.message.thread);
     if (!first) return first.failure();
-    if (*first) made.kept = (*first)->kept;
+    if (*first) {
+      made.kept = (*first)->kept;
+      made.first_facts = (*first)->facts;
+    }
   }
   if (!made.message.subscriber.is_nil()) {
     const auto who = find_subscriber(state, to.page, made.message.subscriber);

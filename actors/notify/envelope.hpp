@@ -17,6 +17,9 @@ struct envelope {
   json_text kept;         ///< Of the thread's first message.
   std::string recipient;  ///< A subscriber's address; empty: the channel's own.
   address_policy policy;
+  std::string cluster_proxy = {};  ///< The cluster's notification_proxy; may be empty.
+  /// The subject as the thread's first message has it, while that message is stored.
+  std::optional<alert_facts> first_facts = {};
 };
 
 /// Nothing unless the message waits, claimed by the node, and has somebody to go to.

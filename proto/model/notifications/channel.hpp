@@ -38,6 +38,8 @@ struct channel_spec {
   std::string sealed;   ///< The secret settings as a JSON object, sealed with the cluster key.
   channel_manner manner;
   std::string server_address;  ///< At which it was last saved: for links, without `--public-url`.
+  /// Doubts about the settings, as sentences. Never stored: the gateway adds them to responses.
+  std::vector<std::string> warnings = {};
 
   static const record& rows();
   friend bool operator==(const channel_spec&, const channel_spec&) = default;

@@ -453,8 +453,10 @@ std::vector<command> sample_commands_of_notifications() {
       "Night",        {sample_monitor().id}, {"shop"}, {incident_severity::major},    {one.channel},
       seconds(1),     seconds(60),           0,        {{seconds(2), {one.channel}}}, "22-7",
       "America/Lima", {{moment(1), -300}}};
+  auto patch = changes<channel_spec>::to(*one.trial);
+  patch.forget(&channel_spec::warnings);
   return commands_of({create_channel{one.channel, one.account, *one.trial},
-                      update_channel{one.channel, changes<channel_spec>::to(*one.trial)},
+                      update_channel{one.channel, patch},
                       delete_channel{one.channel}, create_notification_rule{id, one.account, rule},
                       update_notification_rule{id, changes<notification_rule_spec>::to(rule)},
                       delete_notification_rule{id}, test_channel{one.channel, *one.trial},
