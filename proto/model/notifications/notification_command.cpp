@@ -10,6 +10,7 @@ constexpr row claim_rows[] = {
     {2, at<&claim_notifications::ids>},
     {3, at<&claim_notifications::is_renewal>, {}, {.since_level = reliable_alerts_level}},
     {4, at<&claim_notifications::is_probe>, {}, {.since_level = reliable_alerts_level}},
+    {5, at<&claim_notifications::is_release>, {}, {.since_level = reliable_alerts_level}},
 };
 
 constexpr row delivery_report_rows[] = {

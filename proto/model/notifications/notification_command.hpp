@@ -38,6 +38,8 @@ struct claim_notifications {
   bool is_renewal = false;
   /// The channel is broken. What was gathered for it may become a message to probe it with.
   bool is_probe = false;
+  /// The node will not send them after all, and gives up the claims that it has.
+  bool is_release = false;
 
   static const record& rows();
   friend bool operator==(const claim_notifications&, const claim_notifications&) = default;
