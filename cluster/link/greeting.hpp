@@ -26,6 +26,8 @@ struct greeting {
   /// Nodes below feature level 9 send neither this nor the address.
   uint64_t process = 0;
   std::string address = {};  ///< HOST:PORT where it listens, for messages to operators.
+  /// A member has refused this process as a copy, and none is connected to it.
+  bool is_duplicate = false;
 
   friend bool operator==(const greeting&, const greeting&) = default;
 };
