@@ -103,6 +103,10 @@ std::map<std::string, std::string> french_messages() {
                   automatic_message(state.first, reason.first, page_language::french));
     }
   }
+  for (const auto& reason : names_of_enum<failure_reason>.entries) {
+    all.emplace(late_outage_message(reason.first),
+                late_outage_message(reason.first, page_language::french));
+  }
   return all;
 }
 
@@ -120,6 +124,14 @@ std::string automatic_message(monitor_state to, failure_reason reason, page_lang
   std::string message(in_language(words_for(to), language));
   if (to == monitor_state::down) message.append(reason_words(reason, language)).append(".");
   return message;
+}
+
+std::string late_outage_message(failure_reason reason, page_language language) {
+  std::string message(in_language({"The service was down, and is up again. The checks reported: ",
+                                   "Le service était en panne, et il est rétabli. "
+                                   "Constat des vérifications\u00a0: "},
+                                  language));
+  return message.append(reason_words(reason, language)).append(".");
 }
 
 bool is_on_page(const incident& one, const status_page& page) {

@@ -26,6 +26,9 @@ inline constexpr std::chrono::minutes reopening_window{30};
 /// One sentence about a monitor that is now in the state, for the reason.
 [[nodiscard]] std::string automatic_message(monitor_state to, failure_reason reason,
                                             page_language language = page_language::english);
+/// The only update of an incident that was recorded after its outage had ended.
+[[nodiscard]] std::string late_outage_message(failure_reason reason,
+                                              page_language language = page_language::english);
 /// The status that a change of the monitor's state asks of its incident: `investigating` when it is
 /// down, `resolved` when it answers again or is no longer checked, nothing where we cannot tell.
 [[nodiscard]] std::optional<incident_status> automatic_status(monitor_state to);

@@ -78,6 +78,8 @@ constexpr auto own_bodies = std::to_array({
     alternative_of<command_body, merge_incidents>(66, "merge_incidents", merging),
     alternative_of<command_body, record_push>(67, "record_push", all_checks_level),
     alternative_of<command_body, set_second_factor>(68, "set_second_factor", second_factors),
+    alternative_of<command_body, record_late_outage>(73, "record_late_outage",
+                                                     reliable_alerts_level),
 });
 
 constexpr auto bodies = in_order(owned_specs::extend(own_bodies, []<class Spec>() {
@@ -148,6 +150,13 @@ const record& sweep_account::rows() {
 }
 const record& record_transition::rows() {
   return record::of<record_transition, record_transition_rows, "record transition">();
+}
+const record& record_late_outage::rows() {
+  return record::numbered<"record late outage", &record_late_outage::monitor,
+                          &record_late_outage::epoch, &record_late_outage::first,
+                          &record_late_outage::last_slot, &record_late_outage::ended_at,
+                          &record_late_outage::failed_checks, &record_late_outage::incident,
+                          &record_late_outage::update>();
 }
 const record& create_incident::rows() {
   return record::numbered<"create incident", &create_incident::id, &create_incident::account,

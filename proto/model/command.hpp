@@ -157,6 +157,22 @@ struct record_transition {
   friend bool operator==(const record_transition&, const record_transition&) = default;
 };
 
+/// A run of failed checks that the shard's owner found in the heartbeats. `apply` records the part
+/// that the history lacks, so it is safe to repeat. It answers aborted `fenced` unless the shard's
+/// epoch is the current one.
+struct record_late_outage {
+  monitor_id monitor;
+  statushive::epoch epoch;
+  heartbeat first;  ///< The first failed check.
+  timestamp last_slot;
+  std::optional<timestamp> ended_at;  ///< Absent while the outage goes on.
+  uint32_t failed_checks = 0;
+  incident_id incident;       ///< For its incident, if it gets one.
+  incident_update_id update;  ///< For that incident's only update.
+  static const record& rows();
+  friend bool operator==(const record_late_outage&, const record_late_outage&) = default;
+};
+
 /// With a message, which is its first update, `update` is that one's id.
 struct create_incident {
   incident_id id;
@@ -234,7 +250,7 @@ using command_variant = owned_specs::commands_and<
     install_authority, create_join_token, admit_member, update_member, remove_member, assign_shards,
     raise_feature_level, test_channel, retry_notification, claim_notifications, record_deliveries,
     review_alerts, acknowledge_alert, report_trouble, change_subscription, merge_incidents,
-    record_push, set_second_factor>;
+    record_push, set_second_factor, record_late_outage>;
 struct command_body : command_variant {
   using command_variant::variant;
   // Made once, in the source: there are many alternatives, and whoever copies a command would make

@@ -8,4 +8,10 @@ const record& transition_record::rows() {
                           &transition_record::confirmed_by>();
 }
 
+const record& late_outage::rows() {
+  return record::numbered<"late outage", &late_outage::first, &late_outage::last_slot,
+                          &late_outage::ended_at, &late_outage::failed_checks,
+                          &late_outage::is_message_due>();
+}
+
 }  // namespace statushive

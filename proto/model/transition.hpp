@@ -28,4 +28,21 @@ struct transition_record {
   friend bool operator==(const transition_record&, const transition_record&) = default;
 };
 
+/// An outage that the heartbeats show but no transition does, because it ended before one could be
+/// committed. It may also be just the first part of an outage that was committed after a delay.
+struct late_outage {
+  heartbeat first;  ///< The first failed check.
+  timestamp last_slot;
+  /// When a check succeeded again, or when the committed part of the outage began.
+  timestamp ended_at;
+  uint32_t failed_checks = 0;
+  /// Its message waits until the monitor is up, so that "up" is never the last word on an outage.
+  bool is_message_due = false;
+
+  [[nodiscard]] timestamp began_at() const { return first.checked_at(); }
+
+  static const record& rows();
+  friend bool operator==(const late_outage&, const late_outage&) = default;
+};
+
 }  // namespace statushive

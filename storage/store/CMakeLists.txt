@@ -6,6 +6,7 @@ statushive_library(
     cluster/shard_store.hpp incidents/incident_store.hpp incidents/outage_rows.hpp
     keys.hpp listing.hpp monitors/monitor_store.hpp monitors/push_store.hpp monitors/transition_store.hpp owned/owned_store.hpp pages/status_page_store.hpp
     records/audit_store.hpp records/bounded_table.hpp records/event_store.hpp records/idempotency_store.hpp replicated_state.hpp
+    monitors/late_outage_rows.hpp monitors/recorded_past.hpp
     notifications/notification_rows.hpp row_check.hpp tables.hpp
   SOURCES
     accounts/account_store.cpp accounts/account_sweep.cpp accounts/api_key_store.cpp apply_context.cpp records/audit_store.cpp
@@ -14,6 +15,7 @@ statushive_library(
     index_rows.cpp cluster/join_token_store.cpp keys.cpp
     loose_ends.cpp cluster/member_store.cpp
     monitors/monitor_rows.cpp monitors/monitor_store.cpp monitors/push_store.cpp owned/owned_store.cpp incidents/outage_rows.cpp accounts/plan_adjustment.cpp refusals.cpp replicated_state.cpp
+    monitors/late_outage_rows.cpp monitors/late_outage_store.cpp monitors/recorded_past.cpp notifications/late_alerts.cpp
     records/request_store.cpp row_check.cpp
     accounts/session_store.cpp cluster/settings_store.cpp cluster/shard_store.cpp pages/status_page_store.cpp tables.cpp
     monitors/transition_store.cpp accounts/user_rows.cpp accounts/user_store.cpp

@@ -101,6 +101,10 @@ std::string transition_key(monitor_number monitor, uint64_t version) {
   return transition_prefix(monitor) + encode_u64(version);
 }
 
+std::string late_outage_key(monitor_number monitor, timestamp first_slot) {
+  return transition_prefix(monitor) + expiry_key(first_slot, {});
+}
+
 std::string shard_key(shard_number number) {
   std::string key;
   put_big_endian(key, number.value());

@@ -44,6 +44,7 @@ namespace statushive::storage {
 //   25 monitors_by_number      account | number(4)                  monitor; oldest first
 //   26 monitors_by_tag         account | tag 00 | name 00 | monitor   active(1); filtered lists
 //   27 pushes                  monitor                              PushState
+//   28 late_outages            monitor's number(4) | first slot(8)  LateOutage
 //   30 shards                  shard(2)                             Shard
 //   31 members                 node(8)                              Member
 //   32 join_tokens             token                                admitted node(8), 0 if none yet | JoinToken
@@ -107,6 +108,7 @@ enum class table : uint8_t {
   monitors_by_number = 0x25,
   monitors_by_tag = 0x26,
   pushes = 0x27,
+  late_outages = 0x28,
   shards = 0x30,
   members = 0x31,
   join_tokens = 0x32,
@@ -203,6 +205,8 @@ template <class Id>
 /// The keys of a monitor's transitions begin with this.
 [[nodiscard]] std::string transition_prefix(monitor_number monitor);
 [[nodiscard]] std::string transition_key(monitor_number monitor, uint64_t version);
+/// Begins with transition_prefix, too.
+[[nodiscard]] std::string late_outage_key(monitor_number monitor, timestamp first_slot);
 [[nodiscard]] std::string shard_key(shard_number number);
 [[nodiscard]] std::string member_key(node_id id);
 [[nodiscard]] std::string event_key(uint64_t index, uint32_t n);

@@ -13,6 +13,7 @@
 #include "storage/store/incidents/automatic_incident_store.hpp"
 #include "storage/store/incidents/incident_store.hpp"
 #include "storage/store/incidents/merge_store.hpp"
+#include "storage/store/monitors/late_outage_store.hpp"
 #include "storage/store/monitors/monitor_store.hpp"
 #include "storage/store/monitors/push_store.hpp"
 #include "storage/store/notifications/alert_store.hpp"

@@ -125,6 +125,12 @@ constexpr std::array own_tables{
                     return key.size() == sizeof(uint32_t) + sizeof(uint64_t) &&
                            decode<transition_record>(value);
                   }},
+    checked_table{table::late_outages, "late outages of monitors",
+                  [](std::string_view key, std::string_view value) {
+                    const auto decoded = decode<late_outage>(value);
+                    return decoded &&
+                           key == late_outage_key(decoded->first.monitor, decoded->first.slot);
+                  }},
     checked_table{table::monitors_by_number, "monitors by age",
                   is_sized<id_bytes + sizeof(uint32_t), id_bytes>},
     checked_table{table::shards, "shards",

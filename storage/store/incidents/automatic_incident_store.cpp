@@ -48,6 +48,23 @@ command_result answer(const std::optional<incident>& before, const incident& aft
   return encoded;
 }
 
+/// A new, open incident that counts one update. It is not stored yet.
+incident incident_of(const monitor& subject, const incident_id& id, timestamp started_at,
+                     const apply_context& context) {
+  incident made;
+  made.id = id;
+  made.account = subject.account;
+  made.spec.title = automatic_title(subject.spec.name);
+  made.spec.severity = subject.spec.incident_severity;
+  made.spec.monitors = {subject.id};
+  made.source = incident_source::monitor;
+  made.created_at = made.updated_at = context.now();
+  made.started_at = started_at;
+  made.updates = 1;
+  made.revision = context.revision();
+  return made;
+}
+
 command_result open_incident(const follow_transition& body, const monitor& subject,
                              const transition_record& change, apply_context& context) {
   auto& rows = context.rows;
@@ -55,17 +72,7 @@ command_result open_incident(const follow_transition& body, const monitor& subje
   if (auto fresh = require_new(found, "incident", body.incident); !fresh) return fresh.failure();
   if (auto room = make_room_for_incident(subject.account, context); !room) return room.failure();
 
-  incident made;
-  made.id = body.incident;
-  made.account = subject.account;
-  made.spec.title = automatic_title(subject.spec.name);
-  made.spec.severity = subject.spec.incident_severity;
-  made.spec.monitors = {subject.id};
-  made.source = incident_source::monitor;
-  made.created_at = made.updated_at = context.now();
-  made.started_at = change.at;
-  made.updates = 1;
-  made.revision = context.revision();
+  const auto made = incident_of(subject, body.incident, change.at, context);
   auto update = update_of(made, body.update, made.status, change.to, change.reason, context);
   write_incident_update(rows, update, context.revision());
   if (auto inserted = insert_incident(rows, made); !inserted) return inserted.failure();
@@ -199,6 +206,24 @@ result<void> end_outage(const monitor& unwatched, apply_context& context) {
   if (!*latest || (*latest)->resolved_at) return {};
   const auto now = resolve_by_monitor(**latest, monitor_state::paused, context);
   if (!now) return now.failure();
+  return {};
+}
+
+result<void> add_past_incident(const record_late_outage& body, const monitor& subject,
+                               apply_context& context) {
+  if (!subject.spec.opens_incidents) return {};
+  if (auto room = make_room_for_incident(subject.account, context); !room) {
+    // The downtime and the message do not depend on the incident.
+    return room.failure().code() == errc::resource_exhausted ? result<void>() : room;
+  }
+  const auto began_at = body.first.checked_at();
+  const auto made = moved_to(incident_of(subject, body.incident, began_at, context),
+                             incident_status::resolved, body.ended_at.value_or(began_at));
+  incident_update update{body.update,   made.id, made.status, late_outage_message(body.first.reason),
+                         context.now(), user_id()};
+  write_incident_update(context.rows, update, context.revision());
+  if (auto inserted = insert_incident(context.rows, made); !inserted) return inserted;
+  context.emit(made.account, incident_created{made, std::move(update)});
   return {};
 }
 

@@ -28,6 +28,12 @@ namespace statushive::storage {
 /// What came before its current version counts no more.
 [[nodiscard]] result<void> end_outage(const monitor& unwatched, apply_context& context);
 
+/// Creates the resolved incident of an outage that was recorded after its end, unless the monitor
+/// opens no incidents or the account has no room for one. It never opens again. REQUIRES: the
+/// command's ids are unused and it has an end.
+[[nodiscard]] result<void> add_past_incident(const record_late_outage& body, const monitor& subject,
+                                             apply_context& context);
+
 /// With the words of a monitor that is in that state now. REQUIRES: `open` is stored.
 [[nodiscard]] result<incident> resolve_by_monitor(const incident& open, monitor_state now,
                                                   apply_context& context);

@@ -4,6 +4,7 @@
 
 #include "storage/store/incidents/outage_rows.hpp"
 #include "storage/store/index_rows.hpp"
+#include "storage/store/monitors/late_outage_rows.hpp"
 #include "storage/store/monitors/monitor_store.hpp"
 #include "storage/store/monitors/transition_store.hpp"
 
@@ -93,10 +94,12 @@ result<uint64_t> erase_monitor(table_writer& rows, const monitor& gone) {
   rows.erase(table::monitors_by_number, monitor_number_key(gone.account, gone.number));
   change_index(rows, list_rows(gone), {});
   erase_transitions(rows, gone.number, gone.standing.version);
+  const auto late = erase_late_outages(rows, gone.number);
+  if (!late) return late.failure();
   const auto followed = outage_of(rows, gone.id);
   if (!followed) return followed.failure();
   if (*followed != outage()) erase_outage(rows, gone.id, *followed);
-  return own_rows + gone.spec.tags.size() +
+  return own_rows + *late + gone.spec.tags.size() +
          std::min(gone.standing.version, transitions_per_monitor_max);
 }
 

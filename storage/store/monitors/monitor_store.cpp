@@ -10,6 +10,7 @@
 #include "storage/store/incidents/merge_store.hpp"
 #include "storage/store/index_page.hpp"
 #include "storage/store/loose_ends.hpp"
+#include "storage/store/monitors/late_outage_store.hpp"
 #include "storage/store/monitors/monitor_rows.hpp"
 #include "storage/store/monitors/transition_store.hpp"
 #include "storage/store/refusals.hpp"
@@ -293,6 +294,7 @@ command_result apply(const record_transition& body, apply_context& context) {
   if (is_down && is_own_trouble(body.reason) && !is_released) {
     return invalid_field("reason", "is our own trouble, which takes no target down");
   }
+  if (auto heeded = heed_late_outages(body, *current, context); !heeded) return heeded.failure();
 
   auto changed = *current;
   changed.standing = {body.to, current->standing.version + 1, body.at,

@@ -98,6 +98,7 @@ BOOST_AUTO_TEST_CASE(every_body_has_a_sample_and_a_name_of_its_own) {
   names.insert(name_of(sample_merge().body));
   names.insert(name_of(sample_push().body));
   names.insert(name_of(sample_second_factor().body));
+  names.insert(name_of(sample_late_outage().body));
   BOOST_TEST(names.size() == command_body::alternatives().size());
   BOOST_TEST(names.count("create_monitor") == 1u);
   names.clear();
@@ -267,6 +268,7 @@ BOOST_AUTO_TEST_CASE(a_command_says_which_builds_can_read_it) {
   BOOST_TEST(level_of(sample_merge()) == 6u);
   BOOST_TEST(level_of(sample_push()) == 7u);
   BOOST_TEST(level_of(sample_second_factor()) == 8u);
+  BOOST_TEST(level_of(sample_late_outage()) == 9u);
   std::array<create_monitor, 3> newer;
   newer[0].spec.type = monitor_type::ping;
   newer[1].spec.method = http_method::put;

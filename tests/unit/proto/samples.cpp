@@ -481,6 +481,20 @@ command sample_second_factor() {
       .front();
 }
 
+command sample_late_outage() {
+  heartbeat first;
+  first.monitor = monitor_number(7);
+  first.slot = moment(1);
+  first.result = check_result::down;
+  first.reason = failure_reason::http_status;
+  first.status_code = 503;
+  first.node = node_id(9);
+  return commands_of({record_late_outage{sample_id<monitor_id>(0xe3), epoch(3), first, moment(2),
+                                         moment(3), 2, sample_id<incident_id>(0xe1),
+                                         sample_id<incident_update_id>(0xe4)}})
+      .front();
+}
+
 command sample_merge() {
   return commands_of(
              {merge_incidents{sample_id<incident_id>(0xe1), {sample_id<incident_id>(0xe2)}}})

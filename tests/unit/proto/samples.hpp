@@ -64,4 +64,5 @@ template <class Id>
 [[nodiscard]] command sample_merge();
 [[nodiscard]] command sample_push();
 [[nodiscard]] command sample_second_factor();
+[[nodiscard]] command sample_late_outage();
 }  // namespace statushive::tests

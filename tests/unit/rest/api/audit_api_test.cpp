@@ -154,7 +154,8 @@ BOOST_AUTO_TEST_CASE(every_command_that_leaves_a_record_can_be_asked_for) {
   const std::set<std::string> unrecorded = {
       "record_transition",   "test_channel",        "retry_notification",
       "claim_notifications", "record_deliveries",   "review_alerts",
-      "report_trouble",      "change_subscription", "record_push"};
+      "report_trouble",      "change_subscription", "record_push",
+      "record_late_outage"};
   for (const auto& command : command_body::alternatives()) {
     const auto name = std::string(command.name);
     const auto answer = as_admin(get, std::string(all) + "?action=" + name);
