@@ -64,6 +64,7 @@ class threaded_engine final : public check_engine {
 
   statistics counters() const override {
     statistics sum;
+    sum.turned_at = std::chrono::steady_clock::time_point::max();
     for (const auto& loop : loops_) {
       const auto one = loop->counters();
       sum.queued += one.queued;
@@ -73,6 +74,7 @@ class threaded_engine final : public check_engine {
       sum.refused += one.refused;
       sum.queued_max += one.queued_max;
       sum.in_flight_max += one.in_flight_max;
+      sum.turned_at = std::min(sum.turned_at, one.turned_at);
     }
     return sum;
   }

@@ -17,6 +17,8 @@ namespace {
 /// Checks that one turn sets aside because their host is at its limit.
 constexpr size_t steps_per_turn = 2'000;
 constexpr std::chrono::minutes trust_refresh_interval{1};
+/// An idle loop turns this often, so that one that stands still can be told from it.
+constexpr std::chrono::seconds turn_interval{1};
 
 dns_client::options dns_settings(const check_engine::options& settings) {
   dns_client::options options;
@@ -137,8 +139,10 @@ void check_loop::run_turns() {
     const std::lock_guard lock(mutex_);
     return is_closed_;
   };
-  while (!is_closed())
+  while (!is_closed()) {
     turn();
+    turned_at_ = std::chrono::steady_clock::now();
+  }
   take_arrived();
   end_all(failure_for(failure_reason::cancelled));
   sweep_and_deliver();
@@ -166,6 +170,7 @@ std::optional<steady_time> check_loop::next_deadline() const {
     return steady_time();  // At once.
   auto deadline = queue_.next_deadline();
   if (!deadlines_.empty()) keep_earlier(deadline, deadlines_.begin()->first);
+  keep_earlier(deadline, turned_at_.load() + turn_interval);
   keep_earlier(deadline, names_.next_deadline());
   keep_earlier(deadline, transfers_.next_deadline());
   return deadline;
@@ -262,7 +267,8 @@ check_engine::statistics check_loop::counters() const {
           finished_,
           refused_,
           settings_.queued_max,
-          settings_.in_flight_max};
+          settings_.in_flight_max,
+          turned_at_};
 }
 
 }  // namespace statushive::checks

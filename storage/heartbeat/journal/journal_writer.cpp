@@ -100,6 +100,7 @@ class journal_writer::thread {
 
   batch wait() {
     std::unique_lock lock(mutex_);
+    counters_.is_working = false;
     const auto is_ready = [&] {
       return is_stopping_ || is_urgent_ ||
              waiting_heartbeats_ >= settings_.queued_heartbeats_max / 2;
@@ -119,6 +120,8 @@ class journal_writer::thread {
         wake_.wait_until(lock, *until);
       }
     }
+    counters_.is_working = true;
+    ++counters_.rounds;
     waiting_heartbeats_ = 0;
     return {std::exchange(waiting_, {}), std::exchange(is_urgent_, false), is_stopping_};
   }
