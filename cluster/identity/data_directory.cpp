@@ -380,6 +380,12 @@ result<void> data_directory::mark_founded() {
   return written;
 }
 
+result<void> data_directory::raise_incarnation(uint64_t incarnation) {
+  if (incarnation <= identity_.incarnation) return {};
+  identity_.incarnation = incarnation;
+  return write_identity();
+}
+
 result<void> data_directory::write_secret_file(const std::string& name,
                                                std::string_view content) const {
   const auto path = path_ + '/' + name;
