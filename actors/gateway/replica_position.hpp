@@ -23,6 +23,10 @@ class replica_position {
   /// Answers on a thread that may go on with a request as the edge's own do. Errors: unavailable
   /// `not_applied_yet` after the patience, `queue_full`, `stopping`.
   virtual void when_applied(uint64_t index, reply<void> answer) = 0;
+  /// Answers when reads here miss nothing that the cluster had committed at the call: at once on
+  /// the only member, otherwise on such a thread. Errors: unavailable `not_applied_yet`, at once
+  /// when no leader was heard for longer than the patience.
+  virtual void catch_up(reply<void> answer) = 0;
 };
 
 }  // namespace statushive

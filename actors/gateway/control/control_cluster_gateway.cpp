@@ -271,4 +271,21 @@ void control_cluster_gateway::when_applied(uint64_t index, reply<void> answer) {
   });
 }
 
+void control_cluster_gateway::catch_up(reply<void> answer) {
+  const auto behind = [] {
+    return error(errc::unavailable, "not_applied_yet",
+                 "this node cannot confirm with a leader that its data is current")
+        .hinting("try another node, or again later")
+        .retrying_after(std::chrono::seconds(1));
+  };
+  const auto members = services_.control.status().members;
+  if (members.size() == 1 && members.front().id == self_) return answer({});
+  if (services_.is_stopping || staleness() > patience) return answer(behind());
+  services_.control.read_barrier([this, answer, behind](const result<void>& reached) {
+    late_requests_.submit({}, [answer, behind, reached](const result<void>& turn) {
+      answer(turn && reached ? result<void>() : behind());
+    });
+  });
+}
+
 }  // namespace statushive

@@ -54,6 +54,7 @@ class control_cluster_gateway final : public cluster_gateway {
   [[nodiscard]] uint64_t applied_index() const override;
   [[nodiscard]] std::optional<std::chrono::milliseconds> staleness() const override;
   void when_applied(uint64_t index, reply<void> answer) override;
+  void catch_up(reply<void> answer) override;
 
   /// Of the requests that wait.
   [[nodiscard]] job_thread::statistics late_requests() const { return late_requests_.counters(); }

@@ -144,8 +144,8 @@ constexpr auto texts = std::to_array<translation>({
      "La part a changé de nœuds entre-temps ; consultez-la de nouveau."},
     {"As many join tokens are valid as may be at a time.",
      "Il y a déjà autant de jetons d'adhésion valables qu'il peut y en avoir."},
-    {"The node does not have yet what the header `X-Index` names; another one may.",
-     "Le nœud n'a pas encore ce qu'indique l'en-tête `X-Index` ; un autre l'a peut-être."},
+    {"The node is behind the cluster or the header `X-Index`; try another node.",
+     "Le nœud est en retard sur le cluster ou sur l'en-tête `X-Index` ; essayez-en un autre."},
 });
 
 }  // namespace

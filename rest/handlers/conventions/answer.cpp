@@ -100,6 +100,7 @@ void answer::send(int status, std::string body, const shown_resource& of) const 
 }
 
 void answer::send(http::response whole) const {
+  if (diversion_) return (*diversion_)(std::move(whole));
   complete(whole);
   if (is_worth_packing(whole)) {
     whole.headers.emplace_back("Vary", "Accept-Encoding");
@@ -174,6 +175,15 @@ reply<std::shared_ptr<live_source>> answer::with_events(http::response head) con
   return [self = *this, head = std::move(head)](result<std::shared_ptr<live_source>> texts) {
     texts ? self.follow(head, *std::move(texts)) : self.fail(texts.failure());
   };
+}
+
+answer answer::intercepted(interceptor first) const {
+  auto diverted = *this;
+  diverted.diversion_ = std::make_shared<const std::function<void(http::response)>>(
+      [first = std::move(first), onward = *this](http::response response) {
+        first(std::move(response), onward);
+      });
+  return diverted;
 }
 
 void answer::limited_by(const rate_standing& standing) {

@@ -97,6 +97,12 @@ class answer {
   /// For a gateway whose answer comes when something happens: follows it, or sends the error.
   [[nodiscard]] reply<std::shared_ptr<live_source>> with_events(http::response head) const;
 
+  /// Gets a response before it is sent, and must answer through `onward`, at once or later. It
+  /// runs on the thread that answers, so it must not block.
+  using interceptor = std::function<void(http::response response, const answer& onward)>;
+  /// A copy whose responses go to `first`; streams and events that have begun do not.
+  [[nodiscard]] answer intercepted(interceptor first) const;
+
   /// From now on answers say how much of the limit is left. Called before there is one.
   void limited_by(const rate_standing& standing);
   /// The same for how old what they show may be, in milliseconds or `unknown`.
@@ -116,6 +122,7 @@ class answer {
   std::optional<rate_standing> limit_;  ///< The one with the least left, of several.
   std::string staleness_;               ///< Empty: it is not said.
   bool may_gzip_ = false;
+  std::shared_ptr<const std::function<void(http::response)>> diversion_;  ///< Null: none.
 };
 
 }  // namespace statushive::rest

@@ -13,13 +13,14 @@
 #include "rest/handlers/conventions/preferences.hpp"
 #include "rest/handlers/conventions/request_terms.hpp"
 #include "rest/handlers/conventions/source_address.hpp"
+#include "rest/handlers/conventions/stale_refusals.hpp"
 #include "rest/json/routes/error_codes.hpp"
 
 namespace statushive::rest {
 namespace {
 
 /// A route as it is served: what it declares, made ready, and what all routes need.
-struct served_route : answer::origin {
+struct served_route : answer::origin, std::enable_shared_from_this<served_route> {
   api_route declared;
   std::shared_ptr<const edge> shared;
   access_rule rule;
@@ -56,6 +57,10 @@ struct served_route : answer::origin {
   }
 };
 
+/// A request is handled a second time when a node refused it and then caught up with the leader.
+/// It counts for the rate limits only once.
+enum class pass : uint8_t { first, second };
+
 result<void> admit_address(const served_route& route, const std::string& address, answer& to) {
   if (!route.counts_address && !route.declared.about.counts_address) return {};
   const auto standing = route.shared->limits.take_of_address(address);
@@ -64,7 +69,8 @@ result<void> admit_address(const served_route& route, const std::string& address
 }
 
 /// Who asks and may do so. What a route refuses does not count for the account.
-result<caller> admit_caller(const served_route& route, const http::request& request, answer& to) {
+result<caller> admit_caller(const served_route& route, const http::request& request, answer& to,
+                            pass which) {
   if (route.rule.is_open) return caller{};
   auto who = identify(route.shared->sessions, request);
   if (!who) return who;
@@ -75,6 +81,7 @@ result<caller> admit_caller(const served_route& route, const http::request& requ
     }
     return allowed.failure();
   }
+  if (which == pass::second) return who;
   if (const auto standing = limits.take_of_account(who->account, who->plan)) {
     to.limited_by(*standing);
     if (auto admitted = check_admitted(*standing, "account"); !admitted) {
@@ -139,7 +146,7 @@ result<json_value> checked_body(const route_description& about, const http::requ
 }
 
 result<api_request> checked_request(const served_route& route, const http::request& request,
-                                    answer& to) {
+                                    answer& to, pass which) {
   const auto& shared = *route.shared;
   const auto& about = route.declared.about;
   if (route.is_for_programs) {
@@ -148,8 +155,10 @@ result<api_request> checked_request(const served_route& route, const http::reque
     if (!admitted && !is_local_caller(shared, request)) return admitted.failure();
   }
   auto address = source_address(request, shared.trusted_proxies);
-  if (auto admitted = admit_address(route, address, to); !admitted) return admitted.failure();
-  auto who = admit_caller(route, request, to);
+  if (which == pass::first) {
+    if (auto admitted = admit_address(route, address, to); !admitted) return admitted.failure();
+  }
+  auto who = admit_caller(route, request, to, which);
   if (!who) return who.failure();
   who->source_address = std::move(address);
   if (request.method != http::method::get)
@@ -177,7 +186,18 @@ http::response without_slash(const http::request& request) {
   return response;
 }
 
-void handle(const served_route& route, const http::request& request, answer to) {
+/// Whether a newer state could lift a refusal of checked_request: it may know the key or the role.
+bool depends_on_state(const error& why) {
+  return (why.code() == errc::unauthenticated && why.reason() != "missing_token") ||
+         why.code() == errc::permission_denied;
+}
+
+/// Away from the server's threads, nothing else catches what a handler throws.
+void handle_later(const served_route& route, const http::request& request, const answer& to,
+                  pass which);
+
+void handle(const served_route& route, const http::request& request, answer to,
+            pass which = pass::first) {
   for (size_t i = 0; i < request.parameters.size(); ++i) {
     const auto& [name, value] = request.parameters[i];
     auto small = ascii_lower(value);
@@ -185,7 +205,7 @@ void handle(const served_route& route, const http::request& request, answer to) 
     if (!is_lower || small == value) continue;
     auto meant = request;  // People type `/status/ACME` as it is printed.
     meant.parameters[i].second = std::move(small);
-    return handle(route, meant, std::move(to));
+    return handle(route, meant, std::move(to), which);
   }
   if (route.is_page && request.path.size() > 1 && request.path.ends_with('/')) {
     return to.send(without_slash(request));
@@ -196,8 +216,28 @@ void handle(const served_route& route, const http::request& request, answer to) 
     if (age && age->count() > 0) to.as_old_as(std::to_string(age->count()));
   }
   if (takes_coding(request, "gzip")) to.may_gzip();
-  const auto checked = checked_request(route, request, to);
-  checked ? route.declared.handler(*checked, to) : to.fail(checked.failure());
+  auto& position = route.shared->position;
+  const bool is_reviewed = which == pass::first && reviews_refusals(route.declared.about);
+  const auto judged_at = is_reviewed ? position.applied_index() : 0;
+  const auto checked = checked_request(route, request, to, which);
+  const auto finish = [&](const answer& through) {
+    checked ? route.declared.handler(*checked, through) : through.fail(checked.failure());
+  };
+  if (!is_reviewed || (!checked && !depends_on_state(checked.failure()))) return finish(to);
+  handle_with_review({position, judged_at, request.method == http::method::get,
+                      [kept = route.shared_from_this(), request, to] {
+                        handle_later(*kept, request, to, pass::second);
+                      }},
+                     to, finish);
+}
+
+void handle_later(const served_route& route, const http::request& request, const answer& to,
+                  pass which) {
+  try {
+    handle(route, request, to, which);
+  } catch (const std::exception& thrown) {
+    to.fail(error(errc::internal, "internal", thrown.what()));
+  }
 }
 
 }  // namespace
@@ -214,11 +254,7 @@ http::route served(api_route declared, const std::shared_ptr<const edge>& with) 
     position.when_applied(*seen, [route, to, kept = std::make_shared<const http::request>(request)](
                                      const result<void>& reached) {
       if (!reached) return to.fail(reached.failure());
-      try {
-        handle(*route, *kept, to);
-      } catch (const std::exception& thrown) {
-        to.fail(error(errc::internal, "internal", thrown.what()));
-      }
+      handle_later(*route, *kept, to, pass::first);
     });
   };
   return {route->declared.about.method, route->declared.about.pattern, serve};

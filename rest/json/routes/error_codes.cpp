@@ -113,7 +113,7 @@ constexpr auto own_codes = std::to_array<error_code>({
     {"no_memory", 503, "The node has no memory to check a password with."},
     {"no_space", 503, "The node's disk is full, so nothing can be changed."},
     {"not_applied_yet", 503,
-     "The node does not have yet what the header `X-Index` names; another one may."},
+     "The node is behind the cluster or the header `X-Index`; try another node."},
     {"outcome_unknown", 503,
      "The cluster did not confirm in time; whether the change was made is not known."},
     {"overloaded", 503, "The node has too many large requests at once."},
@@ -152,9 +152,8 @@ class code_set {
 void add_access(code_set& to, const route_description& route) {
   const bool is_auth = route.pattern.starts_with("/auth/");
   const bool is_api = route.pattern.starts_with("/api/") && !route.is_for_visitors;
-  if (is_auth || is_api) {
-    to.add({"missing_apikey", "invalid_apikey", "invalid_header", "not_applied_yet"});
-  }
+  if (is_auth || is_api) to.add({"missing_apikey", "invalid_apikey", "invalid_header"});
+  if (reviews_refusals(route)) to.add({"not_applied_yet"});
   if (is_auth) to.add({"rate_limited"});
   const auto rule = access_rule_of(route.needs);
   if (rule.is_open) return;
@@ -238,6 +237,11 @@ const error_code* find_error_code(std::string_view code) {
   const auto found = std::find_if(codes.begin(), codes.end(),
                                   [code](const error_code& one) { return one.code == code; });
   return found == codes.end() ? nullptr : &*found;
+}
+
+bool reviews_refusals(const route_description& route) {
+  return route.pattern.starts_with("/auth/") || route.pattern.starts_with("/api/push/") ||
+         (route.pattern.starts_with("/api/") && !route.is_for_visitors);
 }
 
 std::vector<error_code> errors_of(const route_description& route) {

@@ -22,6 +22,10 @@ struct error_code {
 /// Null for an unknown one.
 [[nodiscard]] const error_code* find_error_code(std::string_view code);
 
+/// Whether a node that cannot catch up with the leader answers `not_applied_yet` in place of a final
+/// refusal: on the routes of programs, and on those that take pushes.
+[[nodiscard]] bool reviews_refusals(const route_description& route);
+
 /// The codes that a request which reached the route can be answered with, ordered as error_codes():
 /// those that the route names, and those that its declaration implies:
 ///   any route         unknown_parameter, internal, handler_timeout, unanswered

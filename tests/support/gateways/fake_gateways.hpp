@@ -255,6 +255,10 @@ class fake_cluster_gateway final : public cluster_gateway {
   void when_applied(uint64_t index, reply<void> answer) override {
     on_wait ? on_wait(index, std::move(answer)) : answer({});
   }
+  std::function<result<void>()> on_catch_up;  ///< Null: the node is current.
+  void catch_up(reply<void> answer) override {
+    answer(on_catch_up ? on_catch_up() : result<void>());
+  }
 
  private:
   void asked(const caller& asking);
