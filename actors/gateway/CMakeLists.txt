@@ -17,7 +17,7 @@ statushive_library(
     control/control_public_page_gateway.cpp identity/page_pass.cpp pages/pages_in_use.cpp identity/wrong_passwords.cpp
     notifications/completions.cpp notifications/control_notification_gateway.cpp
     checks/check_secrets.cpp checks/control_push_gateway.cpp
-    fleet/bulk_update.cpp fleet/control_fleet_gateway.cpp fleet/control_vantage_gateway.cpp fleet/monitor_cache.cpp fleet/monitor_search.cpp
+    fleet/alert_coverage.cpp fleet/bulk_update.cpp fleet/control_fleet_gateway.cpp fleet/control_vantage_gateway.cpp fleet/monitor_cache.cpp fleet/monitor_search.cpp
     fleet/outage_listing.cpp history/incident_timeline.cpp history/state_spans.cpp identity/sign_in_code.cpp identity/one_time_codes.cpp
     provider/control_provider_gateway.cpp provider/oidc_client.cpp
   APART control/control_status_page_gateway.cpp identity/token_identifier.cpp

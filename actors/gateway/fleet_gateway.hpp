@@ -7,6 +7,7 @@
 
 #include "actors/gateway/history_gateway.hpp"
 #include "actors/gateway/monitor_gateway.hpp"
+#include "proto/model/notifications/channel.hpp"
 #include "proto/vocabulary/event_position.hpp"
 
 namespace statushive {
@@ -94,6 +95,32 @@ struct bulk_exchange {
 /// In the order in which they were done.
 using bulk_results = std::vector<result<monitor_id>>;
 
+inline constexpr size_t unalerted_listed_max = 100;
+
+/// Whether outages would reach anybody.
+struct alert_coverage {
+  struct named_monitor {
+    monitor_id id;
+    std::string name;
+  };
+  struct failing_channel {
+    channel_id id;
+    std::string name;
+    bool is_broken = false;
+    std::string error;
+  };
+  struct recipient {
+    channel_id id;
+    std::string name;
+    std::chrono::seconds after{0};  ///< From the start of an outage.
+  };
+  bool has_channels = false;
+  uint32_t unalerted_count = 0;  ///< Active monitors that no active channel gets alerts for.
+  std::vector<named_monitor> unalerted;  ///< The first unalerted_listed_max, by name.
+  std::vector<failing_channel> failing_channels;
+  std::vector<recipient> recipients;  ///< Only when one monitor was asked for; the earliest first.
+};
+
 /// All monitors of an account at once. Errors: unavailable `queue_full`, `stopping`,
 /// `storage_failed`; corruption. Thread-safe.
 class fleet_gateway {
@@ -106,6 +133,9 @@ class fleet_gateway {
                       reply<std::vector<monitor_pulse>> answer) = 0;
   /// Further errors: not_found, permission_denied `not_owner`; invalid_argument at `from`.
   virtual void outages(const caller& who, const outage_query& query, reply<outage_list> answer) = 0;
+  /// Of all monitors, or only of one. Further errors: not_found, permission_denied `not_owner`.
+  virtual void coverage(const caller& who, const std::optional<monitor_id>& only,
+                        reply<alert_coverage> answer) = 0;
   /// Each by itself, as monitor_gateway::update does it. Further errors: permission_denied;
   /// invalid_argument at `filter` when it lets more than bulk_monitors_max through.
   virtual void change(const caller& who, bulk_change wanted, reply<bulk_outcome> answer) = 0;

@@ -23,7 +23,7 @@ namespace {
 /// Every noun of the program.
 constexpr std::array nouns = {
     add_login,   add_logout,   add_token,       add_cluster,      add_member,      add_shard,
-    add_monitor, add_incident, add_owned_nouns, add_notification, add_status_page, add_user,
+    add_monitor, add_incident, add_owned_nouns, add_notification, add_coverage, add_status_page, add_user,
     add_key,     add_settings, add_event,       add_audit,        add_storage,     add_compact,
     add_backup,  add_doctor,   add_node_health};
 

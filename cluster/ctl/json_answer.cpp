@@ -129,6 +129,13 @@ result<void> print_answer(context& with, const std::string& body, const renderer
     with.io.out << render(*answer);
     if (const auto hint = text_of(*answer, "hint"); !hint.empty()) advise(with.io, hint);
   }
+  if (const auto count = number_of(*answer, "unalerted_monitors"); !count.empty()) {
+    with.io.out.flush();
+    with.io.err << "warning: " << count << (count == "1" ? " monitor" : " monitors")
+                << " would alert nobody\n";
+    advise(with.io, "statushivectl rule coverage lists them; a rule with --fallback true covers "
+                    "what no other rule matches");
+  }
   return {};
 }
 

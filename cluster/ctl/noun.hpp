@@ -51,6 +51,8 @@ void add_incident(CLI::App& to, const choose_verb& choose);
 void add_owned_nouns(CLI::App& to, const choose_verb& choose);
 /// Also the verbs that channels have beside those of all owned nouns.
 void add_notification(CLI::App& to, const choose_verb& choose);
+/// The verb `rule coverage`. REQUIRES: add_owned_nouns came before.
+void add_coverage(CLI::App& to, const choose_verb& choose);
 void add_status_page(CLI::App& to, const choose_verb& choose);
 void add_user(CLI::App& to, const choose_verb& choose);
 void add_key(CLI::App& to, const choose_verb& choose);

@@ -8,7 +8,7 @@ statushive_library(
     monitor_handler.cpp conventions/request_limits.cpp conventions/request_terms.cpp conventions/serving.cpp session_handler.cpp settings_handler.cpp
     conventions/source_address.cpp conventions/stale_refusals.cpp status_page_handler.cpp storage_handler.cpp user_handler.cpp
     public/badge_handler.cpp conventions/outside_address.cpp conventions/page_visit.cpp conventions/preferences.cpp public/public_page_handler.cpp
-    dashboard/browser_session_handler.cpp dashboard/dashboard_handler.cpp dashboard/provider_handler.cpp dashboard/session_cookie.cpp fleet/fleet_handler.cpp fleet/push_handler.cpp
+    dashboard/browser_session_handler.cpp dashboard/dashboard_handler.cpp dashboard/provider_handler.cpp dashboard/session_cookie.cpp fleet/coverage_handler.cpp fleet/fleet_handler.cpp fleet/push_handler.cpp
   PUBLIC rest_http rest_json actors_gateway
   PRIVATE rest_documents rest_public)
 target_compile_definitions(rest_handlers PRIVATE STATUSHIVE_VERSION="${PROJECT_VERSION}")

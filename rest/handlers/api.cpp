@@ -18,6 +18,7 @@
 #include "rest/handlers/dashboard/provider_handler.hpp"
 #include "rest/handlers/document_handler.hpp"
 #include "rest/handlers/event_handler.hpp"
+#include "rest/handlers/fleet/coverage_handler.hpp"
 #include "rest/handlers/fleet/fleet_handler.hpp"
 #include "rest/handlers/fleet/push_handler.hpp"
 #include "rest/handlers/health_handler.hpp"
@@ -66,6 +67,7 @@ std::vector<api_route> resource_routes(const api_gateways& gateways, const api_o
   add(settings_routes(gateways.settings));
   add(cluster_routes(gateways.cluster));
   add(fleet_routes(gateways.fleet, gateways.vantage));
+  add_alert_coverage(declared, gateways.fleet);
   add(push_routes(gateways.pushes, outside_of(options)));
   add(storage_routes(gateways.storage));
   add(backup_routes(gateways.backups));

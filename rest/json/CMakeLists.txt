@@ -8,9 +8,9 @@ statushive_library(
     monitor_fields.hpp outcome_fields.hpp paging.hpp plan_fields.hpp public_page_fields.hpp session_fields.hpp
     settings_fields.hpp storage_fields.hpp user_fields.hpp
     notifications/channel_fields.hpp notifications/notification_fields.hpp
-    fleet/bulk_fields.hpp fleet/outage_fields.hpp fleet/overview_fields.hpp fleet/vantage_fields.hpp history/timeline_fields.hpp
+    fleet/bulk_fields.hpp fleet/coverage_fields.hpp fleet/outage_fields.hpp fleet/overview_fields.hpp fleet/vantage_fields.hpp history/timeline_fields.hpp
   SOURCES
-    fleet/bulk_fields.cpp fleet/outage_fields.cpp fleet/overview_fields.cpp fleet/vantage_fields.cpp history/timeline_fields.cpp
+    fleet/bulk_fields.cpp fleet/coverage_fields.cpp fleet/outage_fields.cpp fleet/overview_fields.cpp fleet/vantage_fields.cpp history/timeline_fields.cpp
     notifications/channel_fields.cpp notifications/notification_fields.cpp
     routes/access_rule.cpp api_key_fields.cpp audit_fields.cpp backup_fields.cpp cluster_fields.cpp history/csv_writer.cpp
     routes/error_codes.cpp event_fields.cpp history/detail_fields.cpp history/export_fields.cpp history/heartbeat_fields.cpp incident_fields.cpp

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/gateway/fleet/alert_coverage.hpp"
 #include "actors/gateway/fleet/bulk_update.hpp"
 #include "actors/gateway/fleet/outage_listing.hpp"
 #include "actors/gateway/history/history_range.hpp"
@@ -112,6 +113,16 @@ void control_fleet_gateway::outages(const caller& who, const outage_query& query
              [this, who, query] { return stored_outages(who, query); });
 }
 
+void control_fleet_gateway::coverage(const caller& who, const std::optional<monitor_id>& only,
+                                     reply<alert_coverage> answer) {
+  read_later(
+      services_, who.account, std::move(answer), [this, who, only]() -> result<alert_coverage> {
+        const auto monitors = chosen_by(who, only);
+        if (!monitors) return monitors.failure();
+        return coverage_of(services_.control.view(), who.account, *monitors, only.has_value());
+      });
+}
+
 void control_fleet_gateway::change(const caller& who, bulk_change wanted,
                                    reply<bulk_outcome> answer) {
   if (auto allowed = require_role(who, role::editor); !allowed) return answer(allowed.failure());
@@ -137,6 +148,14 @@ result<cached_monitors> control_fleet_gateway::all_of(const account_id& account)
       list_monitors(services_.control.view(), account, {}, {overview_monitors_max, 0});
   if (!listed) return listed.failure();
   return parts_.monitors.cache().find(listed->ids);
+}
+
+result<cached_monitors> control_fleet_gateway::chosen_by(
+    const caller& who, const std::optional<monitor_id>& only) const {
+  if (!only) return all_of(who.account);
+  if (const auto own = owned_monitor(services_.control.view(), who, *only); !own)
+    return own.failure();
+  return parts_.monitors.cache().find({&*only, 1});
 }
 
 result<fleet_overview> control_fleet_gateway::stored_overview(const caller& who) const {
@@ -181,11 +200,7 @@ result<outage_list> control_fleet_gateway::stored_outages(const caller& who,
   range.from =
       std::max(*oldest, range.from.value_or(range.to.value_or(now) - std::chrono::days(1)));
   range.to = range.to.value_or(timestamp::max());
-  if (query.monitor) {
-    if (const auto own = owned_monitor(state, who, *query.monitor); !own) return own.failure();
-  }
-  const auto monitors =
-      query.monitor ? parts_.monitors.cache().find({&*query.monitor, 1}) : all_of(who.account);
+  const auto monitors = chosen_by(who, query.monitor);
   if (!monitors) return monitors.failure();
   return list_outages(state, *monitors, query);
 }

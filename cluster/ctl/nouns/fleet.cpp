@@ -107,7 +107,42 @@ result<void> list_outages(context& with, const wanted_outages& wanted) {
   return print_page(with, *answer, "outages", render_outages);
 }
 
+std::string render_coverage(const json::object& answer) {
+  const auto& coverage = object_of(answer, "coverage");
+  std::string text;
+  for (const auto* one : objects_of(coverage, "recipients")) {
+    const bool waits = number_of(*one, "after_seconds") != "0";
+    text += printable("alerts " + text_of(*one, "name") +
+                      (waits ? " after " + duration_of_seconds(*one, "after_seconds") : "")) +
+            '\n';
+  }
+  text += "monitors that would alert nobody: " + number_of(coverage, "unalerted_count") + '\n';
+  for (const auto* one : objects_of(coverage, "unalerted"))
+    text += printable("  " + text_of(*one, "id") + ' ' + text_of(*one, "name")) + '\n';
+  for (const auto* one : objects_of(coverage, "failing_channels")) {
+    const auto* how = yes_or_no(*one, "broken") == "yes" ? " is broken: " : " is failing: ";
+    text += printable("channel " + text_of(*one, "name") + how + text_of(*one, "error")) + '\n';
+  }
+  return text;
+}
+
+result<void> show_coverage(context& with, const std::string& monitor) {
+  with.doing = "show the alert coverage";
+  const auto query = monitor.empty() ? "" : "?monitor_id=" + percent_encoded(monitor);
+  const auto answer = with.api.call("GET", "/api/alert-coverage" + query);
+  if (!answer) return answer.failure();
+  return print_answer(with, *answer, render_coverage);
+}
+
 }  // namespace
+
+void add_coverage(CLI::App& to, const choose_verb& choose) {
+  auto* show = add_verb(*to.get_subcommand("rule"), "coverage",
+                        "Show which monitors would alert nobody, and which channels fail");
+  const auto monitor = std::make_shared<std::string>();
+  show->add_option("--monitor", *monitor, "Show whom this monitor alerts")->type_name("ID");
+  show->callback([=] { choose([=](context& with) { return show_coverage(with, *monitor); }); });
+}
 
 result<void> try_monitor(context& with, const json::object& fields) {
   const auto answer =

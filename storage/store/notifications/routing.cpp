@@ -64,4 +64,12 @@ std::optional<std::chrono::seconds> alert_delay(const audience& all, const chann
   return shortest;
 }
 
+bool alerts_anybody(const audience& all, const alert_subject& subject) {
+  const auto rules = matching_rules(all.rules, subject);
+  return std::ranges::any_of(all.channels, [&](const channel& to) {
+    const auto alerts = [&](const auto* rule) { return delay_of(*rule, to.id).has_value(); };
+    return takes_alerts(to) && (all.rules.empty() || std::ranges::any_of(rules, alerts));
+  });
+}
+
 }  // namespace statushive::storage

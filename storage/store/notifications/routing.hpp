@@ -39,4 +39,7 @@ struct alert_subject {
                                                               const channel& to,
                                                               const alert_subject& subject);
 
+/// Whether any channel has such a delay.
+[[nodiscard]] bool alerts_anybody(const audience& all, const alert_subject& subject);
+
 }  // namespace statushive::storage

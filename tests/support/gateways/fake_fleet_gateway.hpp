@@ -18,6 +18,13 @@ class fake_fleet_gateway final : public fleet_gateway, public vantage_gateway, p
   void outages(const caller&, const outage_query&, reply<outage_list> answer) override {
     answer(unset_answer());
   }
+  result<alert_coverage> coverage_answer = alert_coverage();
+  std::optional<monitor_id> covered;  ///< What the latest call asked for.
+  void coverage(const caller&, const std::optional<monitor_id>& only,
+                reply<alert_coverage> answer) override {
+    covered = only;
+    answer(coverage_answer);
+  }
   void change(const caller&, bulk_change, reply<bulk_outcome> answer) override {
     answer(unset_answer());
   }
