@@ -49,6 +49,13 @@ void store_fixture::bootstrap() {
   administrator.revision = rules.revision = index_;
 }
 
+void store_fixture::write_level(uint32_t level) {
+  state_transaction transaction(rows);
+  auto writer = table_writer::open(transaction);
+  writer->put(table::meta, meta_key(meta_row::feature_level), encode_u32(level));
+  rows.apply(transaction.take());
+}
+
 command store_fixture::ask(const principal& actor, command_body body) {
   command asked;
   asked.request = make_id<request_id>();

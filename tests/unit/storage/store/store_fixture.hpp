@@ -49,6 +49,8 @@ class store_fixture {
   [[nodiscard]] bootstrap_cluster founding() const;
   /// REQUIRES: not yet called.
   void bootstrap();
+  /// Puts the cluster's feature level straight into the rows. REQUIRES: after `bootstrap`.
+  void write_level(uint32_t level);
 
   [[nodiscard]] principal by_node() const { return {{}, {}, node, {}}; }
   [[nodiscard]] principal by_administrator() const {
