@@ -1,7 +1,7 @@
 statushive_library(
   actors/notify
   HEADERS message_words.hpp notifier.hpp signed_link.hpp
-  SOURCES courier.cpp dispatcher.cpp envelope.cpp lane.cpp lookout.cpp message_words.cpp notifier.cpp sender_pool.cpp
+  SOURCES certificate_watch.cpp courier.cpp dispatcher.cpp envelope.cpp lane.cpp lookout.cpp message_words.cpp notifier.cpp sender_pool.cpp
           signed_link.cpp transport.cpp
   PUBLIC actors_channels cluster_control storage_store
   PRIVATE actors_zones CURL::libcurl Threads::Threads)

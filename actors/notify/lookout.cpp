@@ -5,7 +5,6 @@
 #include "actors/zones/time_zone.hpp"
 #include "actors/zones/wall_clock.hpp"
 #include "storage/store/cluster/member_store.hpp"
-#include "storage/store/monitors/monitor_store.hpp"
 #include "storage/store/notifications/notification_rows.hpp"
 
 namespace statushive::notify {
@@ -17,6 +16,23 @@ enum class concern : uint8_t { presence = 1, disk = 2, backup = 3 };
 subject_id subject_of(node_id node, concern which) {
   return *subject_id::from_raw(storage::encode_u64(static_cast<uint64_t>(which)) +
                                storage::encode_u64(node.value()));
+}
+
+/// A rule's offsets reach ten years ahead when they are written, and are renewed two years before
+/// they run out.
+constexpr std::chrono::days offsets_needed_for{730};
+
+/// The offset that holds now, and the changes within offsets_needed_for.
+std::vector<zone_offset> coming_offsets(const std::vector<zone_offset>& all, timestamp now) {
+  std::vector<zone_offset> coming{{now, 0}};
+  for (const auto& one : all) {
+    if (one.from <= now) {
+      coming.front().minutes = one.minutes;
+    } else if (one.from < now + offsets_needed_for) {
+      coming.push_back(one);
+    }
+  }
+  return coming;
 }
 
 }  // namespace
@@ -71,6 +87,7 @@ result<void> lookout::find_operators() {
 }
 
 result<void> lookout::look_at_nodes(const node_report& seen) {
+  if (auto reviewed = certificates_.review(); !reviewed) return reviewed;
   if (auto known = find_operators(); !known) return known;
   const auto found = judge_nodes(seen);
   if (!found) return found.failure();
@@ -90,46 +107,19 @@ result<void> lookout::look_at_nodes(const node_report& seen) {
   return {};
 }
 
-result<void> lookout::look_at_certificate(const monitor_id& of, const server_certificate& seen) {
-  const auto state = cluster_.view();
-  const auto found = find_monitor(state, of);
-  if (!found) return found.failure();
-  if (!*found) return {};
-  report_trouble trouble{(*found)->account, {}, false, warnings_due(seen, time_.now()), {of}};
-  auto& facts = trouble.facts;
-  facts.subject = subject_id(seen.fingerprint);
-  const auto is_heard = has_channels(state, trouble.account);
-  if (!is_heard) return is_heard.failure();
-  const auto known = find_alert(state, trouble.account, facts.subject);
-  if (!known) return known.failure();
-  const auto told = known->value_or(alert());
-  const bool is_named =
-      told.monitors.size() >= alert_monitors_max || std::ranges::count(told.monitors, of) > 0;
-  if (!*is_heard || trouble.edition == 0 || (told.edition >= trouble.edition && is_named))
-    return {};
-  facts.topic = alert_topic::certificate;
-  facts.name = seen.host;
-  facts.detail = (*found)->spec.name;
-  facts.severity = incident_severity::minor;
-  facts.since = time_.now();
-  facts.until = seen.not_after;
-  report(trouble);
-  return {};
-}
-
 result<void> lookout::look_at_zones() {
   if (!cluster_.is_leader()) return {};
-  return visit_decoded(cluster_.view(), storage::table_of<notification_rule_spec>,
-                       decode<notification_rule>, [&](const notification_rule& rule) {
-                         if (rule.spec.quiet_hours.empty() || !is_time_zone(rule.spec.time_zone))
-                           return true;
-                         update_notification_rule change{rule.id, {}};
-                         auto& offsets = change.patch[&notification_rule_spec::offsets];
-                         offsets = wall_clock(rule.spec.time_zone).offsets(time_.now());
-                         if (offsets != rule.spec.offsets)
-                           cluster_.propose(change, [](const auto&) {});
-                         return true;
-                       });
+  return visit_decoded(
+      cluster_.view(), storage::table_of<notification_rule_spec>, decode<notification_rule>,
+      [&](const notification_rule& rule) {
+        if (rule.spec.quiet_hours.empty() || !is_time_zone(rule.spec.time_zone)) return true;
+        update_notification_rule change{rule.id, {}};
+        auto& offsets = change.patch[&notification_rule_spec::offsets];
+        offsets = wall_clock(rule.spec.time_zone).offsets(time_.now());
+        if (coming_offsets(offsets, time_.now()) != coming_offsets(rule.spec.offsets, time_.now()))
+          cluster_.propose(change, [](const auto&) {});
+        return true;
+      });
 }
 
 void lookout::report(const report_trouble& trouble) {

@@ -4,6 +4,7 @@
 #include <optional>
 #include <set>
 
+#include "actors/notify/certificate_watch.hpp"
 #include "actors/notify/cluster_port.hpp"
 #include "actors/notify/node_report.hpp"
 #include "proto/model/checks/server_certificate.hpp"
@@ -21,10 +22,16 @@ class lookout {
   /// Both outlive the object.
   lookout(cluster_port& cluster, const clock& time) : cluster_(cluster), time_(time) {}
 
-  /// Every few seconds. Accounts with an administrator are told.
+  /// Every few seconds. It alerts accounts with an administrator, and reviews certificate alerts.
   [[nodiscard]] result<void> look_at_nodes(const node_report& seen);
   [[nodiscard]] result<void> look_at_certificate(const monitor_id& of,
-                                                 const server_certificate& seen);
+                                                 const server_certificate& seen) {
+    return certificates_.look_at(of, seen);
+  }
+  /// Whether look_at_certificate is worth a call. Cheap; this alone is for any thread.
+  [[nodiscard]] bool is_of_interest(const monitor_id& of, const server_certificate& seen) const {
+    return certificates_.is_of_interest(of, seen);
+  }
   /// Now and then: tzdata may have changed since a rule was saved.
   [[nodiscard]] result<void> look_at_zones();
 
@@ -42,6 +49,8 @@ class lookout {
   std::set<account_id> operators_;
   steady_time operators_known_until_;
   std::set<std::pair<account_id, subject_id>> reporting_;  ///< Under way.
+  certificate_watch certificates_{cluster_, time_,
+                                  [this](const report_trouble& trouble) { report(trouble); }};
 };
 
 }  // namespace statushive::notify

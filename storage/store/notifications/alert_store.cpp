@@ -121,6 +121,23 @@ void observe_incident(outbox& box, const incident& subject,
   compare(box, *std::move(about));
 }
 
+/// The alert ends with its last monitor: as renewed if that is still checked.
+void leave_certificate(outbox& box, alert about, const std::vector<monitor_id>& leaving) {
+  auto staying = about.monitors;
+  std::erase_if(staying, [&](const monitor_id& id) { return std::ranges::count(leaving, id) > 0; });
+  if (staying.empty()) {
+    const bool is_checked = std::ranges::any_of(leaving, [&](const monitor_id& id) {
+      const auto one = box.read(find_monitor(box.context.rows, id));
+      return one && one->spec.active;
+    });
+    about.level = is_checked ? alert_level::fine : alert_level::unwatched;
+    about.facts.until = box.context.now();
+  } else {
+    match_by(box, about, staying);
+  }
+  compare(box, std::move(about));
+}
+
 incident_id open_incident_of(outbox& box, const monitor_id& id) {
   const auto merged = box.read(merged_incidents_of(box.context.rows, id));
   return merged.empty() ? box.read(monitor_outage_of(box.context.rows, id)).open
@@ -198,6 +215,9 @@ void observe(outbox& box, const monitor& subject) {
 void observe(outbox& box, const report_trouble& trouble) {
   auto about = alert_for(box, trouble.account, trouble.facts.subject.bytes(), !trouble.is_over);
   if (!about) return;
+  if (trouble.is_over && about->facts.topic == alert_topic::certificate &&
+      box.context.has_level(reliable_alerts_level))
+    return leave_certificate(box, *std::move(about), trouble.monitors);
   if (trouble.is_over) {
     about->facts.until = box.context.now();
   } else if (about->level != alert_level::wrong || trouble.edition > about->edition) {

@@ -26,10 +26,13 @@ class comparison {
     if (!about_.changes.empty() && has_come(about_.changes.back() + unstable_window))
       about_.changes.clear();
     if (about_.changes.empty()) about_.unstable_since.reset();
-    // From then on its monitors tell the rest.
+    // Once a certificate has expired, its monitors report the rest. Before reliable_alerts_level
+    // its alert is dropped without an end.
     const bool has_expired = is_certificate() && has_come(about_.facts.until.value_or(now_));
+    const bool is_dropped = has_expired && !box_.context.has_level(reliable_alerts_level);
+    if (has_expired && about_.level == alert_level::wrong) about_.level = alert_level::unwatched;
     auto before = std::exchange(about_.told, {});
-    if (has_expired || audience_.channels.empty()) {
+    if (is_dropped || audience_.channels.empty()) {
       about_.level = alert_level::unwatched;
       return about_.changes.clear();
     }
