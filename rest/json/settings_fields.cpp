@@ -3,6 +3,7 @@
 #include <array>
 
 #include "proto/fields/answer_field.hpp"
+#include "proto/fields/optional_values.hpp"
 
 namespace statushive::rest {
 namespace {
@@ -126,6 +127,18 @@ constexpr resource_field<settings, input> settings_table[] = {
      [](json_writer& to, const settings& from) { to.value(name_of(from.timing)); },
      [](input& into, const json_value& value) {
        into.others.timing = enum_named<timing_profile>(*value.text());
+     }},
+    {{.name = "notification_proxy",
+      .type = text,
+      .use = optional,
+      .is_nullable = true,
+      .high = url_characters_max,
+      .meaning = {"The HTTP or SOCKS5 proxy of channels that name none, without a login.",
+                  "Le proxy HTTP ou SOCKS5, sans identifiants, des canaux qui n'en indiquent pas."},
+      .example = "\"http://proxy.example.com:3128\""},
+     [](json_writer& to, const settings& from) { show_or_null(to, from.notification_proxy); },
+     [](input& into, const json_value& value) {
+       into.others.notification_proxy = taken_text(value);
      }},
 };
 

@@ -4,9 +4,28 @@
 
 #include "actors/gateway/refusals.hpp"
 #include "cluster/control/control_plane.hpp"
+#include "proto/vocabulary/proxy.hpp"
 #include "storage/store/cluster/settings_store.hpp"
 
 namespace statushive {
+namespace {
+
+/// A proxy that the address guard refuses would silence every channel that uses it. A proxy with a
+/// name is judged when it is used, because only then is the name resolved.
+result<void> check_proxy_is_open(const settings& wanted) {
+  const auto proxy = parse_proxy(wanted.notification_proxy);
+  if (!proxy || !proxy->server.literal) return {};
+  const auto refusal = address_policy(wanted.allow_targets).refusal(*proxy->server.literal);
+  if (!refusal) return {};
+  const auto address = proxy->server.literal->str();
+  return invalid_field("notification_proxy", "is at " + address + ", which is not public (" +
+                                                 std::string(*refusal) +
+                                                 ") and would not be in allow_targets")
+      .hinting("an administrator can open it: statushivectl settings set allow_targets +" +
+               address);
+}
+
+}  // namespace
 
 control_settings_gateway::control_settings_gateway(const gateway_services& shared)
     : services_(shared) {}
@@ -45,12 +64,14 @@ void control_settings_gateway::update(const caller& who, settings_patch patch,
                              told_to(std::move(answer), decode<settings>));
 }
 
-/// `apply` checks the same; this saves a command.
+/// But for the proxy's address, `apply` checks the same; this saves a command.
 result<void> control_settings_gateway::check(const caller& who, const settings_patch& patch) const {
   if (auto allowed = require_role(who, role::admin); !allowed) return allowed;
   auto now = current_settings(services_.control.view());
   if (!now) return now.failure();
-  return validate(patch.applied_to(*std::move(now)));
+  const auto wanted = patch.applied_to(*std::move(now));
+  if (auto sound = validate(wanted); !sound) return sound;
+  return check_proxy_is_open(wanted);
 }
 
 }  // namespace statushive

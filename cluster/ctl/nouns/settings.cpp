@@ -41,6 +41,8 @@ constexpr std::array settings_table = {
     setting{"cors_origins", setting_type::list,
             "origins whose pages may call from a browser, or *"},
     setting{"default_plan", setting_type::plan, "the plan of new accounts"},
+    setting{"notification_proxy", setting_type::text,
+            "http://HOST:PORT or socks5://HOST:PORT for alerts, or ''"},
     setting{"replication_factor", setting_type::number, "on how many nodes heartbeats are kept"},
     setting{"require_apikey", setting_type::yes_or_no, "whether requests need the header apikey"},
     setting{"timing", setting_type::timing, "how fast a silent node is taken for lost"},

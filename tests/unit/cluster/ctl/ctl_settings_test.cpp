@@ -111,8 +111,8 @@ BOOST_AUTO_TEST_CASE(a_wrong_name_or_value_is_a_usage_error_that_says_what_is_ri
     BOOST_TEST(run_words({"settings", "set", name, "5"}) == 2);
     BOOST_TEST(err.str() == "error: statushivectl settings set: NAME: '" + std::string(name) +
                                 "' is none of allow_targets, anon_key, cors_origins, default_plan, "
-                                "replication_factor, require_apikey, timing\nhint: statushivectl "
-                                "settings set --help\n");
+                                "notification_proxy, replication_factor, require_apikey, timing\n"
+                                "hint: statushivectl settings set --help\n");
   }
   BOOST_TEST(run("settings set require_apikey maybe") == 2);
   BOOST_TEST(err.str() ==
