@@ -60,6 +60,10 @@ class notification_gateway {
   /// Sends a message as any alert is sent, with `settings` over the channel's, and waits for it.
   virtual void test(const caller& who, const channel_id& id, const json_text& settings,
                     reply<shown_notification> answer) = 0;
+  /// The same for a channel that is not saved: this node sends, and nothing is stored. Only the
+  /// type and the settings count. Further errors: unavailable `queue_full`.
+  virtual void test_unsaved(const caller& who, const channel_spec& wanted,
+                            reply<shown_notification> answer) = 0;
   virtual void list(const caller& who, const notification_query& query,
                     reply<notification_list> answer) = 0;
   /// Further errors: failed_precondition `notification_outdated`.

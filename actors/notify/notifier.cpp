@@ -6,6 +6,7 @@
 #include "actors/notify/dispatcher.hpp"
 #include "actors/notify/lookout.hpp"
 #include "actors/notify/sender_pool.hpp"
+#include "storage/store/cluster/settings_store.hpp"
 
 namespace statushive::notify {
 namespace {
@@ -13,6 +14,8 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr size_t awaited_max = 64;
+constexpr size_t unsaved_tests_max = 8;
+constexpr auto test_patience = 20s;
 /// Between two turns; the next check of each brings it again.
 constexpr size_t certificates_max = 1024;
 constexpr auto latency_bounds = std::to_array<histogram::duration>(
@@ -64,11 +67,25 @@ class running_notifier final : public notifier, cluster_port {
     std::unique_lock lock(mutex_);
     if (is_stopping_ || awaited_.size() >= awaited_max)
       return lock.unlock(), answer(std::move(message));
-    awaited_.push_back({std::move(message), std::move(answer), time_.steady_now() + 20s});
+    awaited_.push_back({std::move(message), std::move(answer), time_.steady_now() + test_patience});
     thread_.wake();
   }
 
+  result<void> test_unsaved(notification message, channel_spec to,
+                            std::function<void(notification)> answer) override {
+    const std::lock_guard lock(mutex_);
+    if (is_stopping_ || unsaved_tests_ >= unsaved_tests_max)
+      return error(errc::unavailable, "queue_full", "too many channel tests are under way");
+    ++unsaved_tests_;
+    const auto latest = std::make_shared<notification>(message);
+    awaited_.push_back(
+        {std::move(message), std::move(answer), time_.steady_now() + test_patience, latest});
+    thread_.post([this, latest, to = std::move(to)] { send_unsaved(latest, to); });
+    return {};
+  }
+
   const channels::channel_types& types() const override { return options_.types; }
+  const std::string& public_url() const override { return options_.public_url; }
 
   result<void> readiness() const override {
     const std::lock_guard lock(mutex_);
@@ -100,6 +117,7 @@ class running_notifier final : public notifier, cluster_port {
     };
     add_queue("deliveries", backlog_.sending, dispatcher::sending_max);
     add_queue("channel_tests", awaited_.size(), awaited_max);
+    add_queue("unsaved_channel_tests", unsaved_tests_, unsaved_tests_max);
     add_queue("certificates", inbox_.certificates.size(), certificates_max);
   }
 
@@ -123,6 +141,8 @@ class running_notifier final : public notifier, cluster_port {
     notification message;
     std::function<void(notification)> answer;
     steady_time until;
+    /// Stands in for the stored message of a channel that is not saved. Of the thread.
+    std::shared_ptr<notification> unsaved = {};
   };
 
   node_id self() const override { return options_.self; }
@@ -144,6 +164,21 @@ class running_notifier final : public notifier, cluster_port {
       const auto made = courier_.deliver(what, by);
       count(what, made.report.attempt);
       return [this, done, made] { thread_.post([done, made] { done(made); }); };
+    });
+  }
+
+  void send_unsaved(const std::shared_ptr<notification>& message, const channel_spec& to) {
+    const auto rules = storage::current_settings(view());
+    if (!rules) return options_.on_failure(rules.failure());
+    envelope what{*message, to, {}, {}, address_policy(rules->allow_targets)};
+    what.cluster_proxy = rules->notification_proxy;
+    send(std::move(what), [this, message](const delivery& made) {
+      const bool is_delivered = made.report.attempt.outcome == delivery_outcome::delivered;
+      message->state = is_delivered ? notification_state::accepted : notification_state::failed;
+      message->attempts = {made.report.attempt};
+      message->attempt_count = 1;
+      const std::lock_guard lock(mutex_);
+      --unsaved_tests_;
     });
   }
 
@@ -184,12 +219,14 @@ class running_notifier final : public notifier, cluster_port {
     for (const auto& [of, seen] : news.certificates) {
       if (looked) looked = lookout_.look_at_certificate(of, seen);
     }
+    if (news.nodes) is_stalled_ = news.nodes->is_stalled;
     if (looked && news.nodes && is_time(nodes_at_, now, 3s))
       looked = lookout_.look_at_nodes(*news.nodes);
     if (looked && is_time(zones_at_, now, 1h)) looked = lookout_.look_at_zones();
     if (!looked) return looked.failure();
     const auto can_tell = [&] {
-      return !dispatcher_.look().is_stuck && control_->staleness().value_or(1h) < 10s;
+      return !is_stalled_ && !dispatcher_.look().is_stuck &&
+             control_->staleness().value_or(1h) < 10s;
     };
     if (!options_.watchdog_url.empty() && now >= watchdog_at_ && can_tell()) feed_watchdog();
     return dispatcher_.turn();
@@ -216,7 +253,8 @@ class running_notifier final : public notifier, cluster_port {
     lock.unlock();
     all.remove_if([&](const awaited& one) {
       const auto found = find_notification(view(), one.message.id);
-      const auto& now = found && *found ? **found : one.message;
+      const notification& stored = found && *found ? **found : one.message;
+      const notification& now = one.unsaved ? *one.unsaved : stored;
       const bool is_over =
           is_last || now.state != notification_state::waiting || time_.steady_now() >= one.until;
       if (is_over) one.answer(now);
@@ -236,6 +274,7 @@ class running_notifier final : public notifier, cluster_port {
   std::condition_variable turned_;
   inbox inbox_;
   std::list<awaited> awaited_;
+  size_t unsaved_tests_ = 0;  ///< Under way.
   std::map<std::pair<std::string, delivery_outcome>, uint64_t> attempts_;
   dispatcher::backlog backlog_;
   steady_time turned_at_ = time_.steady_now();
@@ -250,6 +289,7 @@ class running_notifier final : public notifier, cluster_port {
   steady_time nodes_at_;
   steady_time zones_at_;
   steady_time watchdog_at_;
+  bool is_stalled_ = false;  ///< As the latest node_report says.
   sender_pool senders_{options_.on_failure};
   worker thread_{"notifier", [this] { return turn(); }, options_.on_failure};
 };

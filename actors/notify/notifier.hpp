@@ -42,8 +42,14 @@ class notifier : public cluster::control_listener {
   virtual void note(const monitor_id& of, const server_certificate& seen) = 0;
   /// Answers with the message when it waits no more, or after 20 s; at once when 64 ask.
   virtual void await(notification message, std::function<void(notification)> answer) = 0;
+  /// Sends a test to a channel that is not saved, from this node, and stores nothing. Answers as
+  /// await() does. Errors: unavailable `queue_full` while 8 such tests are under way.
+  [[nodiscard]] virtual result<void> test_unsaved(notification message, channel_spec to,
+                                                  std::function<void(notification)> answer) = 0;
 
   [[nodiscard]] virtual const channels::channel_types& types() const = 0;
+  /// The node's --public-url; may be empty.
+  [[nodiscard]] virtual const std::string& public_url() const = 0;
   /// Errors: unavailable `sender_stalled` when its thread has not moved for 30 s.
   [[nodiscard]] virtual result<void> readiness() const = 0;
   virtual void show(figure_list& out) const = 0;

@@ -2,6 +2,8 @@
 
 #include <spdlog/spdlog.h>
 
+#include "cluster/control/node_trouble.hpp"
+
 namespace statushive::rest {
 
 result<notify::notifier::options> notifier_options_of(const node_config& config) {
@@ -28,6 +30,7 @@ notify::node_report report_on_nodes(node_id self, const cluster_connection& clus
     if (peer.is_up) seen.members[peer.id];
   }
   for (const auto& [node, troubles] : cluster.troubles()) {
+    if (node == self) seen.is_stalled = statushive::cluster::find_stall(troubles) != nullptr;
     if (seen.members.contains(node) && !troubles.empty())
       seen.members[node] = "it " + troubles.front().what + "; " + troubles.front().remedy;
   }

@@ -17,6 +17,11 @@ void test(notification_gateway& gateway, const api_request& request, const answe
                to.with<shown_notification>(200, rendering(one_notification_resource())));
 }
 
+void test_unsaved(notification_gateway& gateway, const api_request& request, const answer& to) {
+  gateway.test_unsaved(request.who, unsaved_channel_resource().take(request.body),
+                       to.with<shown_notification>(200, rendering(one_notification_resource())));
+}
+
 void list(notification_gateway& gateway, const api_request& request, const answer& to) {
   gateway.list(request.who, notification_query_resource().take(request.query),
                to.with<notification_list>(200, rendering(notification_list_resource())));
@@ -63,6 +68,17 @@ std::vector<api_route> notification_routes(notification_gateway& gateway) {
             .answer = answering(200, one_notification_resource()),
             .errors = {"not_owner"}},
        .handler = bound(gateway, test)},
+      {.about =
+           {.method = post,
+            .pattern = "/api/channels/test",
+            .needs = access::write,
+            .group = channels,
+            .summary = "Tests a channel that is not saved yet, and stores nothing.",
+            .bodies = {{.fields = unsaved_channel_resource().fields(),
+                        .example =
+                            R"({"type":"webhook","settings":{"url":"https://ops.example/"}})"}},
+            .answer = answering(200, one_notification_resource())},
+       .handler = bound(gateway, test_unsaved)},
       {.about = {.method = get,
                  .pattern = "/api/notifications",
                  .needs = access::read,

@@ -8,6 +8,7 @@
 #include "proto/fields/meant.hpp"
 #include "proto/vocabulary/text.hpp"
 #include "storage/store/index_page.hpp"
+#include "storage/store/notifications/delivery_store.hpp"
 #include "storage/store/notifications/notification_rows.hpp"
 #include "storage/store/pages/status_page_store.hpp"
 
@@ -54,6 +55,28 @@ class control_notification_gateway final : public notification_gateway {
     };
     services_.proposer.propose(who, test_channel{id, patch.applied_to(to->spec)},
                                told_to(await, decode<notification>));
+  }
+
+  void test_unsaved(const caller& who, const channel_spec& wanted,
+                    reply<shown_notification> answer) override {
+    if (services_.is_stopping) return answer(refused_stopping());
+    if (auto allowed = require_role(who, role::editor); !allowed) return answer(allowed.failure());
+    auto whole = changes<channel_spec>::to(wanted);
+    if (auto sound = completion<channel_spec>().complete(services_, who, nullptr, whole); !sound)
+      return answer(sound.failure());
+    auto to = whole.applied_to({});
+    to.name = to.type;
+    notification message;
+    message.id = message.thread = services_.proposer.make_id<notification_id>();
+    message.account = who.account;
+    message.kind = notification_kind::test;
+    message.created_at = services_.time.now();
+    message.facts =
+        storage::facts_of_test(subject_id(message.id.bytes()), to.name, message.created_at);
+    auto begun = services_.notifier->test_unsaved(
+        std::move(message), std::move(to),
+        [this, answer](notification sent) { answer(shown(std::move(sent))); });
+    if (!begun) answer(begun.failure());
   }
 
   void list(const caller& who, const notification_query& query,

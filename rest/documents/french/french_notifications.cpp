@@ -11,6 +11,8 @@ std::span<const translation> french_notifications() {
       {"Sends a test the way that alerts go, and shows within 20 seconds what the provider said.",
        "Envoie un essai par le chemin des alertes, et affiche sous 20 secondes la réponse du "
        "fournisseur."},
+      {"Tests a channel that is not saved yet, and stores nothing.",
+       "Essaie un canal qui n'est pas encore enregistré, sans rien conserver."},
       {"Lists what waits and what was sent in the last 30 days, newest first.",
        "Énumère ce qui attend et ce qui a été envoyé depuis 30 jours, du plus récent au plus "
        "ancien."},

@@ -56,6 +56,15 @@ const resource<delivery_attempt>& attempt_resource() {
         .high = INT64_MAX,
         .meaning = {"How long it took.", "Sa durée."}},
        [](json_writer& to, const delivery_attempt& from) { to.value(from.took.count()); }},
+      {{.name = "blocked_address",
+        .is_nullable = true,
+        .high = 64,
+        .meaning = {"An address that `allow_targets` must open first.",
+                    "Une adresse que `allow_targets` doit d'abord ouvrir."},
+        .example = R"(null)"},
+       [](json_writer& to, const delivery_attempt& from) {
+         show_or_null(to, from.blocked_address);
+       }},
   };
   static constexpr resource<delivery_attempt> all(table);
   return all;
@@ -201,6 +210,30 @@ const resource<nothing, notification_query>& notification_query_resource() {
       offset_parameter<notification_query>(list_offset_max),
   };
   static constexpr resource<nothing, notification_query> all(table);
+  return all;
+}
+
+const resource<nothing, channel_spec>& unsaved_channel_resource() {
+  static constexpr resource_field<nothing, channel_spec> table[] = {
+      {{.name = "type",
+        .form = text_form::lower_case,
+        .use = required,
+        .low = 1,
+        .high = 40,
+        .meaning = {"One of the channel types.", "L'un des types de canal."},
+        .example = R"("webhook")"},
+       nullptr,
+       [](channel_spec& into, const json_value& value) { into.type = *value.text(); }},
+      {{.name = "settings",
+        .type = object,
+        .use = optional,
+        .is_secret = true,
+        .fallback = "{}",
+        .meaning = {"The settings of that type.", "Les réglages de ce type."}},
+       nullptr,
+       [](channel_spec& into, const json_value& value) { into.settings.text = value.str(); }},
+  };
+  static constexpr resource<nothing, channel_spec> all(table);
   return all;
 }
 

@@ -112,17 +112,24 @@ command_result apply(const record_deliveries& body, apply_context& context) {
   return box.done();
 }
 
+alert_facts facts_of_test(const subject_id& subject, const std::string& channel_name,
+                          timestamp now) {
+  alert_facts facts;
+  facts.subject = subject;
+  facts.topic = alert_topic::delivery;
+  facts.name = channel_name;
+  facts.severity = incident_severity::minor;
+  facts.since = now;
+  return facts;
+}
+
 command_result apply(const test_channel& body, apply_context& context) {
   const auto to =
       editable(owned_store<channel_spec>::find(context.rows, body.id), "channel", body.id, context);
   if (!to) return to.failure();
   outbox box(context);
-  auto message = box.make(*to, notification_kind::test, {});
-  message.facts.subject = subject_id(to->id.bytes());
-  message.facts.topic = alert_topic::delivery;
-  message.facts.name = to->spec.name;
-  message.facts.severity = incident_severity::minor;
-  message.facts.since = context.now();
+  auto message = box.make(*to, notification_kind::test,
+                          facts_of_test(subject_id(to->id.bytes()), to->spec.name, context.now()));
   if (body.spec.settings != to->spec.settings || body.spec.sealed != to->spec.sealed)
     message.trial = body.spec;
   box.put(message);

@@ -18,6 +18,10 @@ inline constexpr std::chrono::minutes failing_after{10};
 /// come twice. Refusals: permission_denied `node_only`.
 [[nodiscard]] command_result apply(const record_deliveries& body, apply_context& context);
 
+/// What the test message of a channel is about.
+[[nodiscard]] alert_facts facts_of_test(const subject_id& subject, const std::string& channel_name,
+                                        timestamp now);
+
 // For editors. Refusals: not_found; permission_denied.
 
 [[nodiscard]] command_result apply(const test_channel& body, apply_context& context);

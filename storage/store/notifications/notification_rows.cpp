@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "storage/store/cluster/settings_store.hpp"
+#include "storage/store/cluster/shard_store.hpp"
 #include "storage/store/index_page.hpp"
 #include "storage/store/index_rows.hpp"
 #include "storage/store/records/bounded_table.hpp"
@@ -59,6 +61,18 @@ result<void> visit_outbox(
 result<std::optional<channel_state>> find_channel_state(const table_reader& rows,
                                                         const channel_id& id) {
   return decoded(rows.find(table::channel_states, id.raw()), decode<channel_state>);
+}
+
+result<node_id> sender_of(const table_reader& rows, const channel_id& id) {
+  const auto rules = current_settings(rows);
+  if (!rules) return rules.failure();
+  const auto state = find_channel_state(rows, id);
+  if (!state) return state.failure();
+  auto number = shard_of(id, rules->shard_count);
+  if (*state && (*state)->sending_shard) number = shard_number(*(*state)->sending_shard);
+  const auto assigned = find_shard(rows, number);
+  if (!assigned) return assigned.failure();
+  return *assigned ? (*assigned)->owner : node_id();
 }
 
 result<std::vector<channel_id>> used_channels(const table_reader& rows) {

@@ -37,6 +37,9 @@ struct notification_page {
     const std::function<bool(const notification_id&, const outbox_entry&)>& visit);
 [[nodiscard]] result<std::optional<channel_state>> find_channel_state(const table_reader& rows,
                                                                       const channel_id& id);
+/// The node that sends for the channel: the owner of its shard, or after a failover the owner of
+/// channel_state::sending_shard. It is none while that shard has no owner.
+[[nodiscard]] result<node_id> sender_of(const table_reader& rows, const channel_id& id);
 /// All that were ever told something, and so all for which something waits.
 [[nodiscard]] result<std::vector<channel_id>> used_channels(const table_reader& rows);
 [[nodiscard]] result<bool> has_channels(const table_reader& rows, const account_id& account);

@@ -15,6 +15,9 @@ class fake_notification_gateway final : public notification_gateway {
             reply<shown_notification> answer) override {
     answer(unset_answer());
   }
+  void test_unsaved(const caller&, const channel_spec&, reply<shown_notification> answer) override {
+    answer(unset_answer());
+  }
   void list(const caller&, const notification_query&, reply<notification_list> answer) override {
     answer(unset_answer());
   }
