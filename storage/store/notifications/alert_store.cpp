@@ -131,7 +131,6 @@ void leave_certificate(outbox& box, alert about, const std::vector<monitor_id>& 
       return one && one->spec.active;
     });
     about.level = is_checked ? alert_level::fine : alert_level::unwatched;
-    about.facts.until = box.context.now();
   } else {
     match_by(box, about, staying);
   }
