@@ -7,5 +7,5 @@ statushive_tests(
   unit/rest/api
   SUITES access answer_stream api api_key_api audit_api backup_api cluster_api conventions cors descriptions
          error_response event_api history_api incident_api incident_template_api monitor_api outside_address public_page_api
-         request_terms session_api source_address status_page_api user_api
+         request_terms session_api source_address stale_refusals status_page_api user_api
   LINK api_fixture)
