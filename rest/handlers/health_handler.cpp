@@ -24,7 +24,7 @@ std::vector<api_route> health_routes(const cluster_gateway& cluster,
                      "Says whether the node can serve: it knows a leader, and its disk takes "
                      "writes.",
                  .answer = answering(200, readiness_resource()),
-                 .errors = {"no_leader", "no_space", "sender_stalled", "stopping"}},
+                 .errors = {"no_leader", "no_space", "sender_stalled", "stalled", "stopping"}},
        .handler =
            [&cluster, &notifications](const api_request&, const answer& to) {
              const auto ready = cluster.readiness();

@@ -119,6 +119,7 @@ constexpr auto own_codes = std::to_array<error_code>({
     {"overloaded", 503, "The node has too many large requests at once."},
     {"queue_full", 503, "The node has too much to do at once."},
     {"sender_stalled", 503, "The part of the node that sends notifications stands still."},
+    {"stalled", 503, "A part of the node makes no progress."},
     {"stopping", 503, "The node is stopping; another one of the cluster can answer."},
     {"storage_failed", 503, "The node cannot read or write its storage."},
     {"superseded", 503, "Another change came first and this one was not made; send it again."},
