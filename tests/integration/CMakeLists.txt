@@ -52,7 +52,8 @@ set_property(TEST integration/notifications/providers APPEND PROPERTY
              ENVIRONMENT STATUSHIVE_BUILT_IN_TYPES=${CMAKE_SOURCE_DIR}/actors/channels/channels.toml)
 set_tests_properties(integration/notifications/faults PROPERTIES PROCESSORS 3)
 
-set(scripts accounts/rescue checks/monitors checks/pushes checks/reasons edge/acme edge/bounds edge/https)
+set(scripts accounts/rescue checks/monitors checks/pushes checks/reasons edge/acme edge/bounds edge/https
+            release/secrets)
 if(STATUSHIVE_DASHBOARD)
   list(APPEND scripts accounts/provider accounts/second_factor)
 endif()

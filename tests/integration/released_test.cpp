@@ -23,9 +23,18 @@ using namespace std::chrono_literals;
 namespace json = boost::json;
 using tests::api_client;
 
-/// The released node's. Heartbeats have its name, or its id where the cluster never knew it.
-constexpr const char* node_name = "bar-1";
-constexpr const char* node_id = "453e1e31";
+/// The node that made a release's data. Heartbeats have its name, or its id where the cluster never
+/// knew it.
+struct node_identity {
+  std::string name;
+  std::string id;
+};
+
+node_identity identity_of(const std::string& version) {
+  if (version == "54485a9") return {.name = "bar-1", .id = "453e1e31"};
+  BOOST_REQUIRE_MESSAGE(version == "0757685", "the node of " << version << " is not known");
+  return {.name = "first", .id = "2443763a"};
+}
 
 std::string text(const json::value& from) {
   return from.as_string().c_str();
@@ -109,7 +118,9 @@ json::value summarize(const std::string& lines) {
 class released_node {
  public:
   explicit released_node(const std::string& version)
-      : version_(version), expected_(tests::released_text(version, "expected.json")) {}
+      : version_(version),
+        identity_(identity_of(version)),
+        expected_(tests::released_text(version, "expected.json")) {}
 
   [[nodiscard]] std::string data() const { return directory_ / "data"; }
 
@@ -121,15 +132,15 @@ class released_node {
     expect_success({tests::program("statushivectl"), "backup", "restore",
                     tests::released_path(version_, "archive.backup"), "--data-dir", data(), "--key",
                     tests::released_path(version_, "cluster.key")});
-    boost::replace_all(expected_, '"' + std::string(node_name) + '"',
-                       '"' + std::string(node_id) + '"');
+    boost::replace_all(expected_, R"("node": ")" + identity_.name + '"',
+                       R"("node": ")" + identity_.id + '"');
   }
 
   /// Starts this version's node on the data, an hour after they were made: heartbeats are kept for
   /// as long as the plan says, and an outage within half an hour goes on with an old incident.
   void expect_everything() const {
     const auto expected = json::parse(expected_);
-    tests::node_process node(data(), {}, {.name = node_name, .inside = {}});
+    tests::node_process node(data(), {}, {.name = identity_.name, .inside = {}});
     const auto made_at = parse_time(text(expected.at("made_at"))).value();
     node.set_clock_ahead(made_at + 1h - system_clock().now());
     node.start();
@@ -174,6 +185,7 @@ class released_node {
   }
 
   std::string version_;
+  node_identity identity_;
   std::string expected_;  ///< JSON
   tests::temporary_directory directory_;
 };

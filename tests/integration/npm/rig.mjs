@@ -95,7 +95,7 @@ export class Rig {
   }
 
   /// Keeps what it `got`. `answer(request)` gives [status, body, headers], or nothing for silence.
-  async server(answer = () => [200], listener = http.createServer()) {
+  async server(answer = () => [200], listener = http.createServer(), port = 0) {
     const server = {got: [], answer};
     listener.on('request', (request, response) => {
       let body = '';
@@ -106,7 +106,7 @@ export class Rig {
         if (status) response.writeHead(status, fields).end(text);
       });
     });
-    await once(listener.listen({host: '127.0.0.1', port: 0, backlog: 4096}), 'listening');
+    await once(listener.listen({host: '127.0.0.1', port, backlog: 4096}), 'listening');
     this.endings.push(() => listener.close().closeAllConnections());
     return Object.assign(server, {url: `http://127.0.0.1:${listener.address().port}`});
   }
