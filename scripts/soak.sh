@@ -1,9 +1,26 @@
 #!/usr/bin/env bash
 # What takes too long for scripts/test.sh, optimised: 200 seeds of each simulation, or as many as the first argument
-# says; 20 rounds of faults on real nodes, or as many as the second says; and every source compiled by itself.
-# SIM_SEED in the environment replays one seed.
+# says; 20 rounds of faults on real nodes, or as many as the second says; the black-box fault test, which needs root;
+# and every source compiled by itself. SIM_SEED in the environment replays one seed.
+# `soak.sh faults [OPTIONS]` runs only the fault test; --help lists its options. If STATUSHIVE_BIN_DIR names ready
+# binaries, it builds nothing.
 set -euo pipefail
-cd "$(dirname "${BASH_SOURCE[0]}")/.."
+root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
+
+fault_test() {
+  "$root/scripts/install_packages.sh" fault-test
+  command -v node >/dev/null || "$root/scripts/install_packages.sh" npm
+  node "$root/tests/integration/npm/faults/run.mjs" --output "$root/build/faults" "$@"
+}
+
+if [ "${1:-}" = faults ]; then
+  shift
+  if [ -z "${STATUSHIVE_BIN_DIR:-}" ] && [ "${1:-}" != --help ]; then "$root/scripts/quickstart.sh" --no-start; fi
+  STATUSHIVE_BIN_DIR=${STATUSHIVE_BIN_DIR:-$root/build/release/bin} fault_test "$@"
+  exit
+fi
+
+cd "$root"
 scripts/install_packages.sh build backport test bench
 scripts/install_npm.sh
 cmake --preset bench >/dev/null
@@ -13,6 +30,7 @@ STATUSHIVE_BIN_DIR=$PWD/build/release/bin STATUSHIVE_FAULT_ROUNDS=${2:-20} \
   build/release/tests/integration_test --run_test=cluster_faults_test --log_level=message
 STATUSHIVE_BIN_DIR=$PWD/build/release/bin STATUSHIVE_FAULT_ROUNDS=${2:-20} STATUSHIVE_FAULT_MONITORS=500 \
   node tests/integration/npm/notifications/faults.mjs
+STATUSHIVE_BIN_DIR=$PWD/build/release/bin fault_test
 # Headers stand alone, and no source needs what another includes.
 cmake --preset work -B build/apart -DSTATUSHIVE_UNITY=OFF >/dev/null
 cmake --build build/apart --target all all_verify_interface_header_sets

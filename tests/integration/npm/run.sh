@@ -17,7 +17,7 @@ output=$(cd "$output" && pwd)
 run=$packages/run-$(basename "$output")/integration/npm
 mkdir -p "$run" "$run/../../bench"
 cp "$here"/../../bench/*.mjs "$run/../../bench"
-cp -r "$here"/{accounts,checks,dashboard,edge,notifications,release} "$here"/*.mjs "$here"/*.ts "$here"/package.json "$run"
+cp -r "$here"/{accounts,checks,dashboard,edge,faults,notifications,release} "$here"/*.mjs "$here"/*.ts "$here"/package.json "$run"
 script=run.mjs
 [[ " $* " != *" status-pages "* ]] || script=status_pages.mjs
 [[ " $* " != *" public-page "* ]] || script=public_page.mjs
