@@ -4,8 +4,16 @@ import {setTimeout as pause} from 'node:timers/promises';
 
 import {startNode} from '../nodes.mjs';
 import {eventually, Rig} from '../rig.mjs';
+import {expectIdenticalState} from './state.mjs';
 
 const count = 60;
+const levelOf = async (rig) => (await rig.api('GET', 'cluster/status')).cluster.feature_level;
+
+let newLevel;
+await Rig.play(async (rig) => {
+  await rig.start(1);
+  newLevel = await levelOf(rig);
+});
 
 await Rig.play(async (rig) => {
   await rig.start(3, [], {STATUSHIVE_BIN_DIR: process.env.STATUSHIVE_RELEASED_BIN_DIR});
@@ -18,6 +26,25 @@ await Rig.play(async (rig) => {
   const awaitStates = () => eventually('the true states', async () =>
     (await listed()).every(({url, state}) => state === (failing.has(new URL(url).pathname) ? 'down' : 'up')));
   await awaitStates();
+  const releasedLevel = await levelOf(rig);
+
+  // Besides the receiver that is judged, one that gets summaries and one that fails at times: old and new nodes must
+  // also write the same rows for storms and retries.
+  const phone = await rig.server(() => [200, '{}']);
+  const tried = new Set();
+  const shaky = await rig.server(({headers: {'webhook-id': key}}) => [!tried.has(key) && tried.add(key).size % 8 === 1 ? 503 : 200]);
+  const addChannels = async () => {
+    const answer = await rig.ask('POST', 'channels', {name: 'Desk', type: 'webhook', settings: {url: sink.url}});
+    if (!answer.ok) return false;
+    await rig.api('POST', 'notification-rules', {name: 'All', channel_ids: [(await answer.json()).channel.id]});
+    // These two are too slow for the writer's incidents.
+    const others = [await rig.channel('ntfy', {server: phone.url, topic: 'upgrade-test'}), await rig.channel('webhook', {url: shaky.url})];
+    const idsOf = (all) => all.map(({id}) => id);
+    await rig.api('POST', 'notification-rules', {name: 'Monitors', monitor_ids: idsOf(monitors), channel_ids: idsOf(others)});
+    return true;
+  };
+  const releasedHasChannels = releasedLevel >= 5;
+  if (releasedHasChannels) assert(await addChannels());
 
   // As a client behind a balancer: to any node, and again under the same key until one has said yes.
   const acknowledged = [];
@@ -37,21 +64,36 @@ await Rig.play(async (rig) => {
   const from = Math.ceil(Date.now() / 1000);
   const roll = async (duringStop) => {
     for (const [i, node] of [...rig.nodes].entries()) {
-      duringStop(i);
+      await duringStop(i);
       await node.stop();
       rig.nodes[i] = await startNode(rig.folder, node.name, [], {}, node.cluster);
       await rig.settled();
       await awaitStates();
-      console.log(`${node.name} is back; feature level ${(await rig.api('GET', 'cluster/status')).cluster.feature_level}`);
+      console.log(`${node.name} is back; feature level ${await levelOf(rig)}`);
     }
   };
   const fail = (first) => (i) => [0, 1, 2].forEach((more) => failing.add(`/${first + 3 * i + more}`));
-  await roll(fail(0));
+  const namesOf = (paths) => [...paths].map((path) => `m${path.slice(1)}`).sort();
+  const awaitReports = () => eventually('a message about each outage', () =>
+    namesOf(failing).every((name) => sink.got.some(({body}) => JSON.parse(body).data.subject.name === name)));
 
-  // A version without notifications has only incidents to lose. So once more, with a channel.
-  await eventually('the new level', async () => (await rig.ask('POST', 'channels', {name: 'Desk', type: 'webhook', settings: {url: sink.url}})).ok);
+  // These begin under the released version. One ends as each node stops, so also among mixed versions.
+  const early = ['/18', '/19', '/20'];
+  for (const path of early) failing.add(path);
+  await awaitStates();
+  if (releasedHasChannels) await awaitReports();
+  await roll(async (i) => {
+    assert.equal(await levelOf(rig), releasedLevel, 'the level rose while a node of the released version was left');
+    failing.delete(early[i]);
+    fail(0)(i);
+  });
+  await eventually(`feature level ${newLevel}`, async () => await levelOf(rig) === newLevel);
+
+  // Once more at the new level. A released version without notifications gets its channels only now.
+  if (!releasedHasChannels) await eventually('the channels', addChannels);
   await roll(fail(9));
-  const outages = [...failing].map((path) => `m${path.slice(1)}`).sort();
+  const outages = namesOf([...failing, ...early]);
+  const reported = releasedHasChannels ? outages : namesOf(failing);
   failing.clear();
   await awaitStates();
   isOver = true;
@@ -77,6 +119,8 @@ await Rig.play(async (rig) => {
   for (const {type, data} of sink.got.map(({body}) => JSON.parse(body))) {
     if (type.startsWith('monitor.')) (stories[data.subject.name] ??= []).push(type);
   }
-  assert.deepEqual(stories, Object.fromEntries(outages.map((name) => [name, ['monitor.down', 'monitor.up']])));
-  console.log('each outage has one incident, and was told once, as was its end');
+  assert.deepEqual(stories, Object.fromEntries(reported.map((name) => [name, ['monitor.down', 'monitor.up']])));
+  console.log('each outage has one incident, and its start and its end were each reported once');
+  const {index, rows} = await expectIdenticalState(rig);
+  console.log(`all nodes have the same ${rows} rows at entry ${index}`);
 });
