@@ -88,6 +88,7 @@ BOOST_FIXTURE_TEST_CASE(a_node_that_did_not_open_the_alert_ends_it, warned_clust
   BOOST_TEST(actions() == "trigger resolve");
 }
 
+// Uptime Kuma issue 5374: a CDN rolls out the new certificate slowly.
 BOOST_FIXTURE_TEST_CASE(two_servers_with_different_certificates_do_not_make_the_ticket_flap,
                         warned_cluster) {
   for (int round = 0; round < 10; ++round) {
