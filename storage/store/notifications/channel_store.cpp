@@ -100,6 +100,8 @@ command_result apply(const update_channel& body, apply_context& context) {
   outbox box(context);
   auto after = box.read(decode<channel>(*outcome));
   mend_channel(box, after);
+  if (after.spec.settings != before->spec.settings || after.spec.sealed != before->spec.sealed)
+    box.state_of(after.id, after.account).last_failure.reset();
   offer_mail(box, after.account, before->spec.page);
   offer_mail(box, after.account, after.spec.page);
   review_now(box, review_kind::all_alerts, after.account.raw());

@@ -12,7 +12,7 @@ inline constexpr uint8_t refusals_max = 3;
 inline constexpr std::chrono::minutes failing_after{10};
 
 /// Passes over what waits no more. Refusals: permission_denied `node_only`; aborted `fenced` unless
-/// the node owns the channel's shard.
+/// the node is the channel's sender_of(), or only renews or releases its claims.
 [[nodiscard]] command_result apply(const claim_notifications& body, apply_context& context);
 /// A delivery counts whoever reports it, a failure only from who has the claim: so a report may
 /// come twice. Refusals: permission_denied `node_only`.
