@@ -39,17 +39,18 @@ class courier {
     steady_time good_until;
   };
 
-  [[nodiscard]] channels::verdict send(const envelope& what, transport& by, uint32_t& parts_done);
-  [[nodiscard]] channels::provider_answer send_mail(const boost::json::object& settings,
-                                                    const boost::json::object& values,
-                                                    const std::string& to,
-                                                    const address_policy& policy, transport& by);
+  struct attempt;
+
+  [[nodiscard]] channels::verdict send(const envelope& what, attempt& state);
+  [[nodiscard]] channels::verdict send_requests(const channels::channel_type& type,
+                                                const boost::json::object& settings,
+                                                boost::json::object values, attempt& state) const;
+  [[nodiscard]] transport_answer send_mail(const boost::json::object& settings,
+                                           const boost::json::object& values, const std::string& to,
+                                           attempt& state);
   /// A token as the body with status 200, or why there is none as a mail server would say it.
-  [[nodiscard]] channels::provider_answer token_for(const boost::json::object& settings,
-                                                    const std::string& refused,
-                                                    const address_policy& policy, transport& by);
-  [[nodiscard]] std::optional<std::chrono::milliseconds> pause_after(
-      const notification& message, const channels::verdict& found);
+  [[nodiscard]] transport_answer token_for(const boost::json::object& settings,
+                                           const std::string& refused, attempt& state);
 
   const parts with_;
   std::mutex mutex_;

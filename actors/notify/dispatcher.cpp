@@ -4,8 +4,8 @@
 
 #include <boost/json/serialize.hpp>
 
-#include "storage/store/cluster/settings_store.hpp"
-#include "storage/store/cluster/shard_store.hpp"
+#include "storage/store/cluster/cluster_store.hpp"
+#include "storage/store/notifications/delivery_store.hpp"
 #include "storage/store/owned/owned_store.hpp"
 
 namespace statushive::notify {
@@ -25,6 +25,13 @@ update_channel move_of(const channel& which, const boost::json::object& to) {
   return change;
 }
 
+/// Without what a cluster below reliable_alerts_level would refuse.
+delivery_report for_older_nodes(delivery_report report) {
+  report.attempt.blocked_address.clear();
+  report.may_have_arrived = report.hands_over = report.is_probe = false;
+  return report;
+}
+
 }  // namespace
 
 void dispatcher::stir(const channel_id& id) {
@@ -40,29 +47,28 @@ result<std::chrono::milliseconds> dispatcher::turn() {
     for (const auto& id : *all)
       stir(id);
   }
+  if (!has_level_ && !channels_.empty()) {
+    const auto level = storage::cluster_feature_level(cluster_.view());
+    if (!level) return level.failure();
+    has_level_ = *level >= reliable_alerts_level;
+  }
   const auto now = time_.steady_now();
   auto next = now + look_interval;
   for (auto& [id, one] : channels_) {
     if (auto sent = send_claimed(one); !sent) return sent.failure();
+    renew_claims(one);
     if (auto seen = one.look_at <= now ? look_at(id, one) : result<void>(); !seen)
       return seen.failure();
     next = std::min(next, one.look_at);
   }
   std::erase_if(channels_, [](const auto& entry) {
     const watched& one = entry.second;
-    return one.waiting == 0 && one.way.to().spec.broken.empty() && one.way.is_at_rest();
+    return one.waiting == 0 && !one.is_claiming && one.way.to().spec.broken.empty() &&
+           one.way.is_at_rest();
   });
   record();
   if (auto asked = review(); !asked) return asked.failure();
   return std::chrono::ceil<std::chrono::milliseconds>(next - now);
-}
-
-result<bool> dispatcher::is_ours(const storage::table_reader& state, const channel_id& id) const {
-  const auto rules = current_settings(state);
-  if (!rules) return rules.failure();
-  const auto assigned = find_shard(state, shard_of(id, rules->shard_count));
-  if (!assigned) return assigned.failure();
-  return *assigned && (*assigned)->owner == cluster_.self() && !is_winding_down_;
 }
 
 result<void> dispatcher::look_at(const channel_id& id, watched& one) {
@@ -78,38 +84,74 @@ result<void> dispatcher::look_at(const channel_id& id, watched& one) {
   one.way.follow(to->value_or(channel()), type == types_.end() ? nullptr : &type->second);
   one.waiting = *to && *counts ? (*counts)->waiting : 0;
   one.first.reset();
-  if (one.waiting == 0) return {};
+  if (!*to || !*counts || (one.waiting == 0 && (*to)->spec.broken.empty())) return {};
   auto read = visit_outbox(
       state, id, [&](const auto&, const auto& entry) { return one.first = entry, false; });
   if (!read) return read;
-  const auto may_send = is_ours(state, id);
-  if (!may_send) return may_send.failure();
+  const auto responsible = sender_of(state, id);
+  if (!responsible) return responsible.failure();
   // A provider with a rate gets no more than is claimed, so little is.
-  if (!*may_send ||
+  if (*responsible != cluster_.self() || is_winding_down_ ||
       (!one.claimed.empty() && type != types_.end() && type->second.every.count() > 0))
     return {};
-  const auto chosen = one.way.choose(state);
+  return claim_next(one, state, **counts);
+}
+
+result<void> dispatcher::claim_next(watched& one, const storage::table_reader& state,
+                                    const channel_state& counts) {
+  const auto& id = one.way.to().id;
+  const bool probes = has_level_ && one.way.is_probe_due(counts);
+  // Where refusals broke the channel, what is held may be their cause, and so prove nothing.
+  const bool needs_news = counts.waiting == 0 || counts.refusals >= storage::refusals_max;
+  if (probes && needs_news && counts.storm.summary_at) {
+    claim(one, {.channel = id, .ids = {}, .is_probe = true});
+    return {};
+  }
+  const auto chosen = one.way.choose(state, probes);
   if (!chosen) return chosen.failure();
-  if (!chosen->empty()) claim(one, *chosen);
-  if (one.way.free_at() > now) one.look_at = std::min(one.look_at, one.way.free_at());
+  if (!chosen->empty()) claim(one, {id, *chosen});
+  if (one.way.free_at() > time_.steady_now())
+    one.look_at = std::min(one.look_at, one.way.free_at());
   return {};
 }
 
-void dispatcher::claim(watched& one, const std::vector<notification_id>& ids) {
+void dispatcher::claim(watched& one, const claim_notifications& wanted) {
   one.is_claiming = true;
-  cluster_.propose(claim_notifications{one.way.to().id, ids},
-                   [&one, ids, asked = time_.steady_now()](const command_result& outcome) {
-                     one.is_claiming = false;
-                     for (const auto& id : ids)
-                       outcome ? void(one.claimed.emplace_back(id, asked)) : one.way.release(id);
-                     if (outcome) one.look_at = {};
-                   });
+  cluster_.propose(
+      wanted, [&one, ids = wanted.ids, asked = time_.steady_now()](const command_result& outcome) {
+        one.is_claiming = false;
+        for (const auto& id : ids)
+          outcome ? void(one.claimed.emplace_back(id, asked)) : one.way.release(id);
+        if (outcome) one.look_at = {};
+      });
+}
+
+/// A mail server may take minutes, and no other node must repeat the message meanwhile.
+void dispatcher::renew_claims(watched& one) {
+  if (!has_level_ || one.sending.empty() || time_.steady_now() < one.renew_at) return;
+  one.renew_at = time_.steady_now() + lane::renewal_interval;
+  cluster_.propose(claim_notifications{.channel = one.way.to().id,
+                                       .ids = {one.sending.begin(), one.sending.end()},
+                                       .is_renewal = true},
+                   [](const auto&) {});
+}
+
+/// The node that sends next need not wait for these claims to expire.
+void dispatcher::release_claims(watched& one) {
+  claim_notifications unsent{.channel = one.way.to().id, .ids = {}, .is_release = true};
+  for (const auto& claimed : std::exchange(one.claimed, {}))
+    unsent.ids.push_back(claimed.first);
+  const auto forget = [&one, ids = unsent.ids](const command_result&) {
+    for (const auto& id : ids)
+      one.way.release(id);
+  };
+  has_level_ && !unsent.ids.empty() ? cluster_.propose(unsent, forget) : forget(std::string());
 }
 
 result<void> dispatcher::send_claimed(watched& one) {
   const auto has_room = [&] {
-    return one.sending < one.way.at_once() &&
-           sending_ < (one.sending == 0 ? sending_max : sending_max / 4);
+    return one.sending.size() < one.way.at_once() &&
+           sending_ < (one.sending.empty() ? sending_max : sending_max / 4);
   };
   for (; !one.claimed.empty() && has_room(); one.claimed.pop_front()) {
     const auto [id, asked] = one.claimed.front();
@@ -119,7 +161,8 @@ result<void> dispatcher::send_claimed(watched& one) {
       one.way.release(id);
       continue;
     }
-    ++one.sending;
+    if (one.sending.empty()) one.renew_at = time_.steady_now() + lane::renewal_interval;
+    one.sending.insert(id);
     ++sending_;
     const bool is_trial = (*what)->message.trial.has_value();
     send_(**std::move(what),
@@ -129,15 +172,14 @@ result<void> dispatcher::send_claimed(watched& one) {
 }
 
 void dispatcher::on_delivery(watched& one, const delivery& made, bool is_trial) {
-  --one.sending;
+  one.sending.erase(made.report.id);
   --sending_;
-  reports_.emplace_back(&one, made.report);
+  reports_.emplace_back(&one, has_level_ ? made.report : for_older_nodes(made.report));
   if (is_trial) return;
   one.way.learn(made.verdict);
   if (made.verdict.outcome == delivery_outcome::delivered) return;
   // The lane decides anew whether the rest may go.
-  for (const auto& unsent : std::exchange(one.claimed, {}))
-    one.way.release(unsent.first);
+  release_claims(one);
   if (made.verdict.outcome == delivery_outcome::moved) {
     cluster_.propose(move_of(one.way.to(), made.verdict.values), [](const auto&) {});
   }

@@ -3,6 +3,7 @@
 #include <deque>
 #include <functional>
 #include <map>
+#include <set>
 
 #include "actors/notify/cluster_port.hpp"
 #include "actors/notify/courier.hpp"
@@ -10,10 +11,10 @@
 
 namespace statushive::notify {
 
-/// Works through the outbox of the channels whose shards this node owns: claims, has sent, records.
-/// On the leader it also asks for the reviews that are due. All that it knows can be lost at any
-/// moment: then a message goes again, under the same key. No thread and no clock of its own; of one
-/// thread.
+/// Works through the outbox of the channels that this node sends for (storage::sender_of): claims,
+/// has sent, records. On the leader it also asks for the reviews that are due. All that it knows
+/// can be lost at any moment: then a message goes again, under the same key. No thread and no clock
+/// of its own; of one thread.
 class dispatcher {
  public:
   /// Attempts under way. Beyond a quarter of it a channel gets only one, so that providers that
@@ -57,15 +58,18 @@ class dispatcher {
     uint32_t waiting = 0;
     std::optional<outbox_entry> first = {};
     bool is_claiming = false;
-    size_t sending = 0;
+    std::set<notification_id> sending = {};
+    steady_time renew_at = {};  ///< The claims of those.
     std::deque<std::pair<notification_id, steady_time>> claimed =
         {};  ///< With when that was asked.
   };
 
   [[nodiscard]] result<void> look_at(const channel_id& id, watched& one);
-  [[nodiscard]] result<bool> is_ours(const storage::table_reader& state,
-                                     const channel_id& id) const;
-  void claim(watched& one, const std::vector<notification_id>& ids);
+  [[nodiscard]] result<void> claim_next(watched& one, const storage::table_reader& state,
+                                        const channel_state& counts);
+  void claim(watched& one, const claim_notifications& wanted);
+  void renew_claims(watched& one);
+  void release_claims(watched& one);
   [[nodiscard]] result<void> send_claimed(watched& one);
   void on_delivery(watched& one, const delivery& made, bool is_trial);
   void record();
@@ -81,6 +85,8 @@ class dispatcher {
   size_t sending_ = 0;
   bool knows_channels_ = false;
   bool is_winding_down_ = false;
+  /// The cluster has reliable_alerts_level, which failover, probes and renewals need.
+  bool has_level_ = false;
   // Not before; the maximum while one is under way.
   steady_time record_at_;
   steady_time review_at_;

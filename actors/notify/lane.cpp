@@ -24,9 +24,16 @@ void lane::follow(const channel& now, const channels::channel_type* type) {
   burst_ = type->burst;
 }
 
-size_t lane::room() const {
+bool lane::is_probe_due(const channel_state& state) const {
+  if (to_.spec.broken.empty() || !in_hand_.empty()) return false;
+  return !state.last_failure ||
+         std::chrono::abs(time_->now() - state.last_failure->at) >= probe_interval;
+}
+
+size_t lane::room(bool probes) const {
   const auto now = time_->steady_now();
-  if (!to_.spec.broken.empty() || now < paused_until_ || now < free_at()) return 0;
+  if (now < paused_until_ || now < free_at()) return 0;
+  if (!to_.spec.broken.empty()) return probes ? 1 : 0;
   if (failures_ > 0) return in_hand_.empty() ? 1 : 0;
   if (in_hand_.size() >= 2 * notification_batch_max) return 0;
   if (every_.count() == 0) return notification_batch_max;
@@ -46,13 +53,14 @@ bool lane::is_taken(const notification_id& id, const outbox_entry& entry) const 
          (is_others && std::chrono::abs(time_->now() - entry.claimed_at) < claim_life);
 }
 
-result<std::vector<notification_id>> lane::choose(const storage::table_reader& state) {
-  const auto most = room();
+result<std::vector<notification_id>> lane::choose(const storage::table_reader& state, bool probes) {
+  const auto most = room(probes);
   std::vector<notification_id> chosen;
   // The one that was not tried for longest: one message that always fails must not hold the
-  // breaker.
+  // breaker, or keep the channel broken.
   std::optional<std::pair<timestamp, notification_id>> probe;
   std::set<subject_id> ahead;
+  bool may_be_passed = probes;
   size_t read = 0;
   auto visited =
       visit_outbox(state, to_.id, [&](const notification_id& id, const outbox_entry& entry) {
@@ -61,14 +69,18 @@ result<std::vector<notification_id>> lane::choose(const storage::table_reader& s
           return chosen.empty();
         }
         if (most == 0) return false;
-        // A summary is about all subjects.
+        // A summary is about all subjects. As a probe it may pass what is held, but never the end
+        // of an outage, which would then arrive after the next beginning.
         const bool is_summary = entry.kind == notification_kind::summary;
-        const bool is_next = is_summary ? ahead.empty() : ahead.insert(entry.subject).second;
-        if (is_next && !is_taken(id, entry)) {
+        const bool is_next =
+            is_summary ? ahead.empty() || may_be_passed : ahead.insert(entry.subject).second;
+        const bool is_free = !is_taken(id, entry);
+        may_be_passed &= is_free && !is_end(entry.kind);
+        if (is_next && is_free && is_due(entry)) {
           const std::pair candidate(entry.tried_at, id);
-          if (failures_ >= failures_max) {
+          if (probes || failures_ >= failures_max) {
             probe = std::min(probe.value_or(candidate), candidate);
-          } else if (is_due(entry)) {
+          } else {
             chosen.push_back(id);
           }
         }

@@ -19,8 +19,12 @@ class lane {
   static constexpr std::chrono::seconds breaker_pause{30};
   /// A node begins to send within so long after it asked for the claim, or not at all.
   static constexpr std::chrono::seconds claim_use_max{5};
-  /// So what another node claimed is on its way for no longer than this.
+  /// So what another node claimed is on its way for no longer than this, unless that node renews
+  /// the claim, which it does in this interval.
   static constexpr std::chrono::seconds claim_life{20};
+  static constexpr std::chrono::seconds renewal_interval{7};
+  /// So long after its last failure, one message finds out whether a broken channel works again.
+  static constexpr std::chrono::minutes probe_interval{3};
 
   /// The clock outlives the object.
   lane(const clock& time, node_id self) : time_(&time), self_(self) {}
@@ -29,8 +33,12 @@ class lane {
   void follow(const channel& now, const channels::channel_type* type);
   [[nodiscard]] const channel& to() const { return to_; }
 
-  /// What to claim, oldest first; in hand from now on.
-  [[nodiscard]] result<std::vector<notification_id>> choose(const storage::table_reader& state);
+  /// Whether the channel is broken, and it is time for one more attempt by any node.
+  [[nodiscard]] bool is_probe_due(const channel_state& state) const;
+  /// What to claim, oldest first; in hand from now on. Of a broken channel that is a test, or one
+  /// message if it `probes`.
+  [[nodiscard]] result<std::vector<notification_id>> choose(const storage::table_reader& state,
+                                                            bool probes);
   /// The state knows what became of it, or it was never sent.
   void release(const notification_id& id) { in_hand_.erase(id); }
   void learn(const channels::verdict& found);
@@ -43,7 +51,7 @@ class lane {
   [[nodiscard]] bool is_at_rest() const;
 
  private:
-  [[nodiscard]] size_t room() const;
+  [[nodiscard]] size_t room(bool probes) const;
   [[nodiscard]] bool is_due(const outbox_entry& entry) const;
   [[nodiscard]] bool is_taken(const notification_id& id, const outbox_entry& entry) const;
 

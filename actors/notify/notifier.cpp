@@ -59,6 +59,7 @@ class running_notifier final : public notifier, cluster_port {
   }
 
   void note(const monitor_id& of, const server_certificate& seen) override {
+    if (!lookout_.is_of_interest(of, seen)) return;
     const std::lock_guard lock(mutex_);
     if (inbox_.certificates.size() < certificates_max) inbox_.certificates.emplace_back(of, seen);
   }
@@ -111,6 +112,16 @@ class running_notifier final : public notifier, cluster_port {
               "Attempts of this node, by the channel's type and the outcome.", count,
               {{"type", which.first}, {"outcome", std::string(name_of(which.second))}});
     }
+    for (const auto& [node, count] : failovers_) {
+      out.add("statushive_notifications_failovers_total",
+              "Messages that this node delivered after another node had failed to, by that node.",
+              count, {{"failed_node", node.str()}});
+    }
+    out.add("statushive_notifications_probes_total", "Attempts of this node at broken channels.",
+            probes_);
+    out.add("statushive_notifications_unconfirmed_total",
+            "Failed attempts of this node whose message may have arrived all the same.",
+            unconfirmed_);
     const auto add_queue = [&](const char* name, size_t items, size_t most) {
       out.add("statushive_queue_items", {}, items, {{"queue", name}});
       out.add("statushive_queue_items_max", {}, most, {{"queue", name}});
@@ -162,7 +173,7 @@ class running_notifier final : public notifier, cluster_port {
   void send(envelope what, std::function<void(const delivery&)> done) {
     senders_.run([this, what = std::move(what), done = std::move(done)](transport& by) {
       const auto made = courier_.deliver(what, by);
-      count(what, made.report.attempt);
+      count(what, made.report);
       return [this, done, made] { thread_.post([done, made] { done(made); }); };
     });
   }
@@ -182,16 +193,26 @@ class running_notifier final : public notifier, cluster_port {
     });
   }
 
-  void count(const envelope& what, const delivery_attempt& attempt) {
+  void count(const envelope& what, const delivery_report& report) {
     const auto& message = what.message;
+    const auto& attempt = report.attempt;
+    std::set<node_id> failed_nodes;
     if (attempt.outcome == delivery_outcome::delivered) {
       latencies_.observe(attempt.at - message.created_at);
+      for (const auto& earlier : message.attempts) {
+        if (earlier.node != attempt.node && earlier.outcome != delivery_outcome::delivered)
+          failed_nodes.insert(earlier.node);
+      }
     } else if (message.attempt_count == 0) {
       options_.log("channel " + message.channel.str() + " (" + what.to.type +
                    ") did not take a notification: " + attempt.words);
     }
     const std::lock_guard lock(mutex_);
     ++attempts_[{what.to.type, attempt.outcome}];
+    for (const auto node : failed_nodes)
+      ++failovers_[node];
+    if (report.is_probe) ++probes_;
+    if (report.may_have_arrived) ++unconfirmed_;
   }
 
   worker::duration turn() {
@@ -228,22 +249,29 @@ class running_notifier final : public notifier, cluster_port {
       return !is_stalled_ && !dispatcher_.look().is_stuck &&
              control_->staleness().value_or(1h) < 10s;
     };
-    if (!options_.watchdog_url.empty() && now >= watchdog_at_ && can_tell()) feed_watchdog();
+    if (!options_.watchdog_url.empty() && now >= watchdog_at_ && can_tell()) {
+      if (auto fed = feed_watchdog(); !fed) return fed.failure();
+    }
     return dispatcher_.turn();
   }
 
-  /// The operator chose the address, so private ones are open to it.
-  void feed_watchdog() {
+  /// The operator chose the address, so private ones are open to it. It uses the cluster's proxy,
+  /// so that the watchdog also notices when that fails.
+  result<void> feed_watchdog() {
     watchdog_at_ = time_.steady_now() + 30s;
-    senders_.run([this](transport& by) {
-      const address_policy anywhere({*cidr::parse("0.0.0.0/0"), *cidr::parse("::/0")});
-      const auto answer = by.request({"GET", options_.watchdog_url, {}, {}}, anywhere);
+    const auto rules = storage::current_settings(view());
+    if (!rules) return rules.failure();
+    route way{address_policy({*cidr::parse("0.0.0.0/0"), *cidr::parse("::/0")})};
+    if (auto chosen = choose_proxy(way, {}, rules->notification_proxy); !chosen) return chosen;
+    senders_.run([this, way](transport& by) {
+      const auto answer = by.request({"GET", options_.watchdog_url, {}, {}}, way);
       if (answer.status / 100 != 2) {
         options_.log("--watchdog-url: " +
                      (answer.status == 0 ? answer.body : "HTTP " + std::to_string(answer.status)));
       }
       return [] {};
     });
+    return {};
   }
 
   void answer_awaited() {
@@ -276,6 +304,9 @@ class running_notifier final : public notifier, cluster_port {
   std::list<awaited> awaited_;
   size_t unsaved_tests_ = 0;  ///< Under way.
   std::map<std::pair<std::string, delivery_outcome>, uint64_t> attempts_;
+  std::map<node_id, uint64_t> failovers_;  ///< By the node that failed.
+  uint64_t probes_ = 0;
+  uint64_t unconfirmed_ = 0;
   dispatcher::backlog backlog_;
   steady_time turned_at_ = time_.steady_now();
   bool is_stopping_ = false;

@@ -409,7 +409,8 @@ BOOST_AUTO_TEST_CASE(line_37_a_certificate_is_told_once_at_21_14_and_7_days) {
           at.pass(at.slack);
           at.restart_all(days(1) - at.slack);
         }
-        BOOST_REQUIRE(chat.got.size() == 3u);
+        BOOST_REQUIRE(chat.got.size() == 4u);
+        BOOST_TEST(chat.got[3].type == "certificate.unwatched");
         BOOST_TEST(chat.got[0].title == "The certificate of shop.example expires in 21 d");
         BOOST_TEST(chat.got[2].title == "The certificate of shop.example expires in 7 d");
         BOOST_TEST(at.rows_in(storage::table::alerts) == 0u);

@@ -231,17 +231,17 @@ BOOST_FIXTURE_TEST_CASE(a_message_that_always_fails_holds_back_no_other, shop_cl
   BOOST_TEST(hook.story() == "down");
 }
 
-BOOST_FIXTURE_TEST_CASE(what_is_refused_goes_once_more_in_plain_form_and_three_break_the_channel,
+BOOST_FIXTURE_TEST_CASE(what_is_refused_goes_again_in_plain_form_and_three_break_the_channel,
                         shop_cluster) {
   auto& chat = add_channel("slack");
   chat.answers(400, "invalid_blocks");
-  set(shop, down, 2min);
-  BOOST_REQUIRE(chat.tried.size() == 2u);
+  set(shop, down, 15min);
+  BOOST_REQUIRE(chat.tried.size() == 5u);
   BOOST_TEST(
       (has(chat.tried[0].request.body, "button") && !has(chat.tried[1].request.body, "button")));
-  set(shop, up, 2min);
+  set(shop, up, 15min);
   BOOST_TEST(stored_channel(chat).spec.broken == "");
-  set(shop, down, 2min);
+  set(shop, down, 15min);
   BOOST_TEST(stored_channel(chat).spec.broken == "invalid_blocks");
 }
 
@@ -255,7 +255,7 @@ BOOST_FIXTURE_TEST_CASE(a_404_is_believed_the_second_time_and_a_change_lets_out_
   BOOST_TEST(stored_channel(push).spec.broken == "HTTP 404");
   set(add_monitor("a"), down, 1h);
   set(add_monitor("b"), down, 1h);
-  BOOST_TEST(push.tried.size() == 2u);
+  BOOST_TEST(push.tried.size() == 2u + 2h / notify::lane::probe_interval);
   push.answer = {};
   change(push.id, &channel_spec::name, "mended");
   BOOST_TEST(push.story() == "down summary");

@@ -31,30 +31,34 @@ provider_answer yes_of(const std::string& type) {
 
 class wire final : public notify::transport {
  public:
-  wire(provider& to, const notify::envelope& what, timestamp now)
-      : to_(to), what_(what), now_(now) {}
+  wire(provider& to, const notify::envelope& what, timestamp now, node_id from)
+      : to_(to), what_(what), now_(now), from_(from) {}
 
-  provider_answer request(const channels::http_request& sent, const address_policy&) override {
+  notify::transport_answer request(const channels::http_request& sent,
+                                   const notify::route& way) override {
     const auto words = notify::words_of(what_.message, what_.to.language, what_.to.time_zone);
-    const auto& one = to_.tried.emplace_back(arrival{
-        what_.message.id, notify::type_of(what_.message), words.title, words.text, sent, now_});
-    if (const auto no = to_.answer ? to_.answer(one) : std::nullopt) return *no;
+    const auto& one =
+        to_.tried.emplace_back(arrival{what_.message.id, notify::type_of(what_.message),
+                                       words.title, words.text, sent, now_, from_, way});
+    if (const auto no = to_.answer ? to_.answer(one) : std::nullopt)
+      return {*no, to_.loses_answers && no->status == 0};
     const auto is_same = [&](const arrival& other) {
       return other.key == one.key && other.request.url == sent.url &&
              other.request.body == sent.body;
     };
     if (std::ranges::none_of(to_.got, is_same)) to_.got.push_back(one);
-    return yes_of(what_.to.type);
+    return {yes_of(what_.to.type)};
   }
-  provider_answer mail(const channels::mail_server&, const std::string& to,
-                       const std::string& content, const address_policy& policy) override {
-    return request({"", to, {}, content}, policy);
+  notify::transport_answer mail(const channels::mail_server&, const std::string& to,
+                                const std::string& content, const notify::route& way) override {
+    return request({"", to, {}, content}, way);
   }
 
  private:
   provider& to_;
   const notify::envelope& what_;
   timestamp now_;
+  node_id from_;
 };
 
 }  // namespace
@@ -107,8 +111,14 @@ class notifying_cluster::process final : public notify::cluster_port {
   void send(const notify::envelope& what,
             const std::function<void(const notify::delivery&)>& done) {
     steps.emplace_back([this, what, done] {
-      wire way(of_.providers_.at(what.message.channel), what, of_.now);
-      steps.emplace_back([done, made = courier_.deliver(what, way)] { done(made); });
+      auto& to = of_.providers_.at(what.message.channel);
+      wire way(to, what, of_.now, id_);
+      const auto answer = [done, made = courier_.deliver(what, way)] { done(made); };
+      if (to.takes == 0s) {
+        steps.emplace_back(answer);
+      } else {
+        later.emplace(of_.now + to.takes, answer);
+      }
     });
   }
 
@@ -119,6 +129,7 @@ class notifying_cluster::process final : public notify::cluster_port {
 
  public:
   std::deque<std::function<void()>> steps;
+  std::multimap<timestamp, std::function<void()>> later;  ///< Steps that are not due yet.
   notify::dispatcher dispatcher{*this, built_in(), of_.time, std::bind_front(&process::send, this)};
   notify::lookout lookout{*this, of_.time};
 };
@@ -127,6 +138,7 @@ notifying_cluster::notifying_cluster(size_t nodes) {
   now = time.now();
   rules.shard_count = 1;
   bootstrap();
+  write_level(feature_level);
   storage::state_transaction change(rows);
   auto writer = sure(storage::table_writer::open(change));
   for (size_t i = 0; i < nodes; ++i) {
@@ -192,6 +204,8 @@ void notifying_cluster::settle() {
   for (bool has_moved = true; std::exchange(has_moved, false);) {
     for (auto& one : nodes_) {
       if (is_sender_frozen && one.is_leader()) continue;
+      while (!one.later.empty() && one.later.begin()->first <= now)
+        one.steps.push_back(one.later.extract(one.later.begin()).mapped());
       sure(one.dispatcher.turn());
       if (one.steps.empty()) continue;
       has_moved = true;
@@ -222,6 +236,15 @@ void notifying_cluster::kill_sender() {
   auto writer = sure(storage::table_writer::open(change));
   write_shard(writer, {shard_number(0), node, epoch(1), {node}, {node}});
   rows.apply(change.take());
+}
+
+node_id notifying_cluster::give_shard(uint16_t number, size_t to) {
+  const auto id = std::next(nodes_.begin(), static_cast<ptrdiff_t>(to))->self();
+  storage::state_transaction change(rows);
+  auto writer = sure(storage::table_writer::open(change));
+  write_shard(writer, {shard_number(number), id, epoch(1), {id}, {id}});
+  rows.apply(change.take());
+  return id;
 }
 
 void notifying_cluster::restart_all(std::chrono::seconds off_for) {

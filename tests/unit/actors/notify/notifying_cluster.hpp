@@ -33,6 +33,8 @@ struct arrival {
   std::string text;
   channels::http_request request;  ///< Of a mail: `url` is the recipient.
   timestamp at;
+  node_id from = {};
+  notify::route way = {};
 };
 
 struct provider {
@@ -40,7 +42,9 @@ struct provider {
   /// Null, or no answer of its own: yes.
   std::function<std::optional<channels::provider_answer>(const arrival&)> answer;
   std::vector<arrival> tried;
-  std::vector<arrival> got;  ///< Accepted, without repeats that have the same key and bytes.
+  std::vector<arrival> got;       ///< Accepted, without repeats that have the same key and bytes.
+  bool loses_answers = false;     ///< An answer without a status means that it may have arrived.
+  std::chrono::seconds takes{0};  ///< Until the sender has its answer.
 
   /// `down up`
   [[nodiscard]] std::string story() const;
@@ -48,8 +52,8 @@ struct provider {
 };
 
 /// The real state machine, dispatchers, lookouts and couriers in virtual time, from 2026-12-25
-/// 13:02 UTC on. Only consensus and the wire are replaced. One node at a time leads and owns all
-/// shards.
+/// 13:02 UTC on, at the latest feature level. Only consensus and the wire are replaced. One node at
+/// a time leads and owns all shards.
 class notifying_cluster : public store_fixture {
  public:
   explicit notifying_cluster(size_t nodes = 1);
@@ -75,6 +79,9 @@ class notifying_cluster : public store_fixture {
   void pass(std::chrono::milliseconds length);
   /// It starts again at once; another node, if there is one, takes over.
   void kill_sender();
+  /// Gives a node, counted from the leader, one more shard. No monitor or channel belongs to a
+  /// shard above 0, so it only makes the node one that can take over a channel.
+  node_id give_shard(uint16_t number, size_t to);
   void restart_all(std::chrono::seconds off_for);
 
   [[nodiscard]] notify::lookout& lookout();

@@ -14,10 +14,10 @@ namespace {
 struct odd_provider {
   odd_server server;
   std::atomic<bool> is_stopping{false};
-  address_policy loopback{{*cidr::parse("127.0.0.1")}};
+  notify::route loopback{address_policy({*cidr::parse("127.0.0.1")})};
 
-  channels::provider_answer ask(const char* path, std::chrono::milliseconds patience = 15s) {
-    return notify::make_transport(is_stopping, patience)
+  notify::transport_answer ask(const char* path, std::chrono::milliseconds patience = 15s) {
+    return notify::make_transport(is_stopping, {.request = patience})
         ->request({"POST", server.url(path), {}, {}}, loopback);
   }
 };
