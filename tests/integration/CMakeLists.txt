@@ -44,7 +44,7 @@ set_tests_properties(integration/documents integration/page_samples PROPERTIES T
 set_property(TEST integration/page_samples APPEND PROPERTY
              ENVIRONMENT STATUSHIVE_SAMPLE_PAGES=$<TARGET_FILE:write_sample_pages>)
 
-foreach(name alerts coverage faults mail providers)
+foreach(name alerts coverage delivery faults mail providers)
   statushive_integration_test(notifications/${name} ${npm_run} ${npm_packages} ${CMAKE_BINARY_DIR}/tests/${name}
                               notifications/${name}.mjs)
 endforeach()
