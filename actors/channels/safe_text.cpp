@@ -4,6 +4,7 @@
 #include <vector>
 
 #include <curl/curl.h>
+#include <re2/re2.h>
 #include <unigbrk.h>
 #include <unistr.h>
 
@@ -13,25 +14,75 @@ namespace statushive::channels {
 namespace {
 
 constexpr std::string_view ellipsis = "…";
+constexpr std::string_view space_without_width = "\u200b";
 
 const uint8_t* units_of(std::string_view text) {
   return reinterpret_cast<const uint8_t*>(text.data());
 }
 
-void append_escaped(std::string& to, char c, markup in) {
-  constexpr std::string_view marks = "\\`*_{}[]()#+-.!|>~<:&";
-  const bool has_entities = in == markup::entities || in == markup::html;
-  if (has_entities && (c == '&' || c == '<' || c == '>')) {
-    to += c == '&' ? "&amp;" : c == '<' ? "&lt;" : "&gt;";
-  } else if (in == markup::html && c == '"') {
-    to += "&quot;";
-  } else if (in == markup::markdown && c == '@') {
-    to += "@\u200b";  // No backslash keeps a mention from ringing.
-  } else {
-    if (in == markup::markdown && marks.find(c) != marks.npos) to += '\\';
-    to += c;
+/// The marks of a chat's own kind of Markdown.
+struct dialect {
+  std::string_view escaped;        ///< Get a backslash.
+  std::string_view escaped_first;  ///< Get one at the beginning of a line.
+  std::string_view broken;         ///< Have no escape, so a space without width follows them.
+  std::string_view broken_first;   ///< Such a space stands before them at a line's beginning.
+};
+
+/// Sources: discord.js, `escapeMarkdown`; mattermost/marked, `inline.escape`; the rule `Escaped` in
+/// the grammar of @rocket.chat/message-parser. No backslash keeps a mention from ringing.
+dialect dialect_of(markup in) {
+  switch (in) {
+    case markup::markdown: return {"\\`*_{}[]()#+-.!|>~<:&", "", "@", ""};
+    case markup::discord: return {"\\`*_~|[]<", "#->", "@", ""};
+    case markup::mattermost: return {"`*_~|[]", "#-+>", "@<\\", "="};
+    case markup::rocket_chat: return {"`*_~#", "", "@<\\|]", "->"};
+    case markup::inert: return {"", "", "@<]", ""};
+    default: return {};
   }
 }
+
+/// Escapes a text byte by byte.
+class escaper {
+ public:
+  escaper(std::string_view text, markup in) : text_(text), in_(in), marks_(dialect_of(in)) {
+    if (in != markup::discord && in != markup::mattermost && in != markup::rocket_chat) return;
+    // These chats make a link of a URL, and would take a backslash for a part of it.
+    static const RE2 url(R"((?:^|\s)(https?://[A-Za-z0-9][\w.~:/?#&=%+,;-]*))");
+    is_in_url_.resize(text.size());
+    re2::StringPiece rest(text.data(), text.size());
+    for (re2::StringPiece found; RE2::FindAndConsume(&rest, url, &found);)
+      std::fill_n(is_in_url_.begin() + (found.data() - text.data()), found.size(), true);
+  }
+
+  void append(std::string& to, size_t at) const {
+    const char c = text_[at];
+    const bool has_entities = in_ == markup::entities || in_ == markup::html;
+    if (has_entities && (c == '&' || c == '<' || c == '>')) {
+      to += c == '&' ? "&amp;" : c == '<' ? "&lt;" : "&gt;";
+    } else if (in_ == markup::html && c == '"') {
+      to += "&quot;";
+    } else if (!is_in_url_.empty() && is_in_url_[at]) {
+      to += c;
+    } else {
+      const auto is_in = [&](std::string_view marks) { return marks.find(c) != marks.npos; };
+      if (is_in(marks_.escaped) || (is_in(marks_.escaped_first) && begins_line(at))) to += '\\';
+      if (is_in(marks_.broken_first) && begins_line(at)) to += space_without_width;
+      to += c;
+      if (is_in(marks_.broken) && !text_.substr(at + 1).starts_with(' ')) to += space_without_width;
+    }
+  }
+
+ private:
+  [[nodiscard]] bool begins_line(size_t at) const {
+    const auto before = text_.substr(0, at).find_last_not_of(" \t");
+    return before == text_.npos || text_[before] == '\n';
+  }
+
+  const std::string_view text_;
+  const markup in_;
+  const dialect marks_;
+  std::vector<bool> is_in_url_;
+};
 
 size_t length_of(std::string_view text, length_limit by) {
   if (by.counts_bytes) return text.size();
@@ -67,9 +118,10 @@ std::string one_line(std::string_view bytes) {
 }
 
 std::string fitted(std::string_view text, markup in, length_limit limit) {
+  const escaper writer(text, in);
   std::string escaped;
-  for (const char c : text)
-    append_escaped(escaped, c, in);
+  for (size_t i = 0; i < text.size(); ++i)
+    writer.append(escaped, i);
   if (length_of(escaped, limit) <= limit.most) return escaped;
   size_t used = length_of(ellipsis, limit);
   if (used > limit.most) return {};
@@ -84,7 +136,7 @@ std::string fitted(std::string_view text, markup in, length_limit limit) {
       kept += character;
       character.clear();
     }
-    append_escaped(character, text[i], in);
+    writer.append(character, i);
   }
   return kept.append(ellipsis);
 }

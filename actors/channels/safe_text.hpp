@@ -15,7 +15,19 @@ namespace statushive::channels {
 /// The same with single spaces for all white space.
 [[nodiscard]] std::string one_line(std::string_view bytes);
 
-enum class markup : uint8_t { none, entities, html, markdown };
+/// The grammar of the field that a text goes into.
+enum class markup : uint8_t {
+  none,
+  entities,  ///< Only `&`, `<` and `>` are special.
+  html,
+  markdown,  ///< CommonMark, where a backslash may stand before any punctuation.
+  discord,
+  mattermost,
+  rocket_chat,
+  /// A field that shows backslashes, but may look for mentions and links. These are broken with
+  /// spaces without width.
+  inert,
+};
 
 struct length_limit {
   size_t most = SIZE_MAX;
