@@ -1,6 +1,7 @@
 #include "actors/channels/answers.hpp"
 
 #include <algorithm>
+#include <cctype>
 #include <charconv>
 #include <cmath>
 
@@ -22,6 +23,10 @@ std::optional<double> number_in(std::string_view text) {
   return number;
 }
 
+bool is_in_word(char c) {
+  return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_';
+}
+
 /// An answer, read by a type's declaration.
 class answer_reader {
  public:
@@ -39,10 +44,11 @@ class answer_reader {
                                 ? object_in(rules_, "status").contains(status_)
                                 : answer_.status / 100 == 2;
     if (!has_status || (rules_.contains("text") && rules_.at("text") != text_)) return false;
-    return std::ranges::all_of(object_in(rules_, "json"), [&](const auto& wanted) {
-      const auto* found = at(wanted.key());
-      return found != nullptr && *found == wanted.value();
-    });
+    return !is_listed("no") &&
+           std::ranges::all_of(object_in(rules_, "json"), [&](const auto& wanted) {
+             const auto* found = at(wanted.key());
+             return found != nullptr && *found == wanted.value();
+           });
   }
 
   [[nodiscard]] std::string words() const {
@@ -51,8 +57,16 @@ class answer_reader {
   }
 
   [[nodiscard]] bool is_listed(std::string_view list) const {
-    const auto& marks = object_in(rules_, list);
-    return marks.contains(status_) || marks.contains(named("code")) || marks.contains(words());
+    return std::ranges::any_of(object_in(rules_, list),
+                               [&](const auto& mark) { return has_mark(mark.key()); });
+  }
+
+  /// What the type advises the user to do about this answer, in brackets; may be empty.
+  [[nodiscard]] std::string advice() const {
+    for (const auto& one : object_in(rules_, "advice")) {
+      if (has_mark(one.key())) return " (" + text_of(&one.value()) + ')';
+    }
+    return {};
   }
 
   [[nodiscard]] json::object values(std::string_view which) const {
@@ -79,6 +93,16 @@ class answer_reader {
   }
 
  private:
+  /// A mark is a status, a code, `/POINTER=VALUE`, or the beginning of the provider's words.
+  [[nodiscard]] bool has_mark(std::string_view mark) const {
+    const auto said = words();
+    if (mark == status_ || mark == named("code") || mark == said) return true;
+    if (const auto equals = mark.find('='); mark.starts_with('/') && equals != mark.npos)
+      return text_of(at(mark.substr(0, equals))) == mark.substr(equals + 1);
+    if (mark.empty() || number_in(mark) || !said.starts_with(mark)) return false;
+    return !is_in_word(mark.back()) || !is_in_word(said[mark.size()]);
+  }
+
   /// RFC 6901, but the empty pointer is the body as text.
   [[nodiscard]] const json::value* at(std::string_view pointer) const {
     json::error_code failed;
@@ -103,8 +127,10 @@ verdict judge(const channel_type& type, const provider_answer& answer, timestamp
   if (status == 0) return {.words = answer.body, .is_outage = true};
   const answer_reader read(type.answer, answer);
   if (read.is_yes()) return {.outcome = delivered, .status = status, .values = read.values("keep")};
-  verdict found{
-      .outcome = refused, .status = status, .words = read.words(), .values = read.values("moved")};
+  verdict found{.outcome = refused,
+                .status = status,
+                .words = read.words() + read.advice(),
+                .values = read.values("moved")};
   if (status / 100 == 3)
     found.words = "a redirect, which is not followed: give the address that it leads to";
   if (!found.values.empty()) {
@@ -123,6 +149,16 @@ verdict judge(const channel_type& type, const provider_answer& answer, timestamp
     found.outcome = gone;  // Or a proxy is under repair.
   }
   return found;
+}
+
+verdict judge_lookup(const channel_type& type, const provider_answer& answer, timestamp now) {
+  if (answer.status / 100 != 2) return judge(type, answer, now);
+  const answer_reader read(type.lookup, answer);
+  auto values = read.values("take");
+  if (values.size() < object_in(type.lookup, "take").size())
+    return {.outcome = delivery_outcome::refused, .status = answer.status, .words = read.words()};
+  return {
+      .outcome = delivery_outcome::delivered, .status = answer.status, .values = std::move(values)};
 }
 
 verdict judge_mail(const provider_answer& answer) {

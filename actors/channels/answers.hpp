@@ -30,6 +30,9 @@ struct verdict {
 
 /// By what the type declares of its answers, and else by the status.
 [[nodiscard]] verdict judge(const channel_type& type, const provider_answer& answer, timestamp now);
+/// Of the request of lookup_for. If it is `delivered`, `values` replace settings for this attempt.
+[[nodiscard]] verdict judge_lookup(const channel_type& type, const provider_answer& answer,
+                                   timestamp now);
 /// RFC 5321, 4.2.
 [[nodiscard]] verdict judge_mail(const provider_answer& answer);
 

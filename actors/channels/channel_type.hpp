@@ -27,6 +27,8 @@ struct channel_type : channel_form {
   // As declared, but with bodies parsed.
   json::object maps;
   json::object send;
+  json::object lookup;
+  json::object cases;
   json::object on;
   json::object also;
   json::object answer;

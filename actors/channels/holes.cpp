@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <functional>
 
 #include <boost/json/array.hpp>
 #include <re2/re2.h>
@@ -12,14 +13,49 @@ namespace statushive::channels {
 namespace {
 
 constexpr auto peoples_values = std::to_array<std::string_view>(
-    {"title", "text", "monitor.name", "monitor.url", "item.name", "item.value"});
-constexpr auto own_values = std::to_array<std::string_view>(
-    {"kind", "type", "severity", "monitor.id", "link", "ack", "action", "thread", "key", "at",
-     "since", "until", "event", "to"});
-constexpr auto filter_names =
-    std::to_array<std::string_view>({"cut", "cutb", "line", "digits", "unix", "fence", "raw"});
-constexpr auto markups = names_table<markup>(
-    {{markup::entities, "entities"}, {markup::html, "html"}, {markup::markdown, "markdown"}});
+    {"title", "text", "monitor.name", "monitor.url", "monitor.tags", "monitor.description",
+     "first.name", "reason", "item.name", "item.value"});
+constexpr auto own_values = std::to_array<std::string_view>({"kind",
+                                                             "type",
+                                                             "severity",
+                                                             "monitor.id",
+                                                             "link",
+                                                             "ack",
+                                                             "action",
+                                                             "thread",
+                                                             "key",
+                                                             "at",
+                                                             "since",
+                                                             "until",
+                                                             "event",
+                                                             "to",
+                                                             "tone",
+                                                             "color",
+                                                             "color.number",
+                                                             "sign",
+                                                             "loudness",
+                                                             "has_end",
+                                                             "state",
+                                                             "began",
+                                                             "ended",
+                                                             "duration",
+                                                             "first.severity",
+                                                             "button",
+                                                             "bare_link",
+                                                             "monitor.link",
+                                                             "monitor.button",
+                                                             "monitor.action",
+                                                             "sms",
+                                                             "sms.alphabet"});
+constexpr auto filter_names = std::to_array<std::string_view>(
+    {"cut", "cutb", "line", "digits", "unix", "fence", "raw", "space", "words"});
+constexpr auto markups = names_table<markup>({{markup::entities, "entities"},
+                                              {markup::html, "html"},
+                                              {markup::markdown, "markdown"},
+                                              {markup::discord, "discord"},
+                                              {markup::mattermost, "mattermost"},
+                                              {markup::rocket_chat, "rocket_chat"},
+                                              {markup::inert, "inert"}});
 constexpr std::string_view each_mark = "$each";
 
 struct hole {
@@ -41,6 +77,15 @@ std::optional<hole> next_hole(re2::StringPiece& text) {
   for (std::string name, number; RE2::Consume(&filters, filter, &name, &number);)
     found.filters.emplace_back(name, number.empty() ? SIZE_MAX : std::stoul(number));
   return found;
+}
+
+json::array words_in(const std::string& text) {
+  static const RE2 next(R"(([^\s,]+))");
+  json::array all;
+  re2::StringPiece rest(text);
+  for (std::string word; RE2::FindAndConsume(&rest, next, &word);)
+    all.emplace_back(word);
+  return all;
 }
 
 class hole_check {
@@ -177,7 +222,7 @@ class hole_filler {
     return found == nullptr ? json::value() : *found;
   }
 
-  [[nodiscard]] json::value converted(const std::string& filter, json::value value) const {
+  [[nodiscard]] static json::value converted(const std::string& filter, json::value value) {
     auto text = text_of(&value);
     if (filter == "line") return json::string(one_line(text));
     if (filter == "unix") return to_ms(parse_time(text).value_or(timestamp())) / 1000;
@@ -185,7 +230,14 @@ class hole_filler {
       std::erase_if(text, [](char c) { return c < '0' || c > '9'; });
       return json::string(text);
     }
-    const auto& map = object_in(type_.maps, filter);
+    if (filter == "space") return json::string(text.empty() ? text : text + ' ');
+    if (filter == "words") return words_in(text);
+    return value;
+  }
+
+  [[nodiscard]] json::value mapped(const std::string& name, json::value value) const {
+    const auto text = text_of(&value);
+    const auto& map = object_in(type_.maps, name);
     const auto* word = map.contains(text) ? &map.at(text) : map.if_contains("*");
     if (word != nullptr) return *word;
     return value;
@@ -200,6 +252,10 @@ class hole_filler {
     bool is_fenced = false;
     bool is_encoded = place_ == hole_place::url && !begins;
     for (const auto& [name, number] : one.filters) {
+      if (type_.maps.contains(name)) {
+        value = mapped(name, std::move(value));
+        continue;
+      }
       if (name == "cut" || name == "cutb") limit = {number, name == "cutb"};
       in = name == "raw" ? markup::none : markups.find(name).value_or(in);
       is_fenced |= name == "fence";
@@ -208,7 +264,8 @@ class hole_filler {
     }
     if (!value.is_string()) return value;
     auto text = text_of(&value);
-    if (is_peoples) text = one.name == "text" ? cleaned(text) : one_line(text);
+    const bool has_lines = one.name == "text" || one.name == "monitor.description";
+    if (is_peoples) text = has_lines ? cleaned(text) : one_line(text);
     text = fitted(text, in, limit);
     if (is_fenced) text = fenced(text);
     return json::string(is_encoded ? url_encoded(text) : text);

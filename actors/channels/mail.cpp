@@ -36,6 +36,15 @@ std::string header_text(std::string_view given) {
   return words;
 }
 
+/// RFC 5322, 3.4. An encoded word must not stand in quotes (RFC 2047, 5).
+std::string mailbox(const std::string& name, const std::string& address) {
+  auto phrase = header_text(name);
+  if (phrase.empty()) return address;
+  if (phrase.starts_with("=?")) return phrase + "\r\n <" + address + '>';
+  RE2::GlobalReplace(&phrase, R"(["\\])", R"(\\\0)");
+  return '"' + phrase + "\" <" + address + '>';
+}
+
 std::string mail_date(timestamp moment) {
   const time_t seconds = to_ms(moment) / 1000;
   std::tm parts{};
@@ -64,7 +73,8 @@ std::string body_for(const json::object& values) {
       R"(<!doctype html><html><body style="font:16px/1.5 sans-serif"><h1 style="font-size:20px">)" +
       fitted(title, markup::html) + "</h1>\n<p>" + lines + "</p>\n";
   for (const auto& [link, label] :
-       {std::pair("link", "action"), std::pair("unsubscribe", "unsubscribe_action")}) {
+       {std::pair("link", "action"), std::pair("monitor.link", "monitor.action"),
+        std::pair("unsubscribe", "unsubscribe_action")}) {
     const auto url = text_in(values, link);
     if (url.empty()) continue;
     text += '\n' + text_in(values, label) + '\n' + url + '\n';
@@ -82,13 +92,18 @@ bool is_mail_address(std::string_view text) {
          text.find_first_of("<>()[],;:\\\"") == text.npos;
 }
 
+std::string mail_port_in(const json::object& settings) {
+  if (settings.contains("port")) return text_in(settings, "port");
+  const auto security = text_in(settings, "security");
+  return security == "tls" ? "465" : security == "none" ? "25" : "587";
+}
+
 result<mail_server> mail_server_in(const json::object& settings) {
   const auto host = text_in(settings, "host");
-  auto port = text_in(settings, "port");
+  const auto port = mail_port_in(settings);
   auto security = text_in(settings, "security");
   // RFC 8314, 3.3.
   if (security.empty()) security = port == "465" ? "tls" : "starttls";
-  if (port.empty()) port = security == "tls" ? "465" : security == "none" ? "25" : "587";
   if (uint16_t number = 0; !RE2::FullMatch(port, R"(([1-9]\d*))", &number)) {
     return invalid_field("settings.port", "is " + port + ", allowed is 1 to 65535");
   }
@@ -109,7 +124,8 @@ result<mail_server> mail_server_in(const json::object& settings) {
   }
   server.url = (security == "tls" ? "smtps://" : "smtp://") +
                (host.find(':') == host.npos ? host : '[' + host + ']') + ':' + port + '/' +
-               url_encoded(domain_of(server.from));
+               url_encoded(settings.contains("ehlo_name") ? text_in(settings, "ehlo_name")
+                                                          : domain_of(server.from));
   return server;
 }
 
@@ -121,7 +137,7 @@ std::string mail_for(const json::object& values, const std::string& from, const 
   const auto id_of = [&](std::string_view which) {
     return '<' + text_in(values, which) + '@' + domain_of(from) + '>';
   };
-  add("From", from);
+  add("From", mailbox(text_in(values, "sender"), from));
   add("To", to);
   add("Subject", header_text(text_in(values, "subject")));
   add("Date", mail_date(parse_time(text_in(values, "at")).value_or(timestamp())));

@@ -20,12 +20,15 @@ struct mail_server {
   std::string token;  ///< Of OAuth, in place of the password.
 };
 
+/// The setting `port`, or the usual port for `security`.
+[[nodiscard]] std::string mail_port_in(const json::object& settings);
+
 /// Without a token. Errors: invalid_argument at `settings.NAME`, for settings that do not go
 /// together.
 [[nodiscard]] result<mail_server> mail_server_in(const json::object& settings);
 
 /// Text and HTML with the same words (RFC 5322, RFC 2046), the same bytes for the same values:
-/// those of holes.hpp, and `subject`, `unsubscribe`, `unsubscribe_action`, `list`.
+/// those of holes.hpp, and `sender`, `subject`, `unsubscribe`, `unsubscribe_action`, `list`.
 /// REQUIRES: is_mail_address of both
 [[nodiscard]] std::string mail_for(const json::object& values, const std::string& from,
                                    const std::string& to);

@@ -15,12 +15,22 @@ struct http_request {
   std::string body;
 };
 
+/// How many subjects of one summary get the request `also.gathered_end`.
+inline constexpr size_t gathered_ends_max = 10;
+
 /// All that one message takes, in order: one for each recipient, then what the type `also` sends.
 /// The same for the same values, but for the signature, which has the attempt's time `now`.
 /// `values` as holes.hpp has them, without `channel.*`.
 [[nodiscard]] std::vector<http_request> requests_for(const channel_type& type,
                                                      const json::object& settings,
                                                      json::object values, timestamp now);
+
+/// The request that must come before them, if these settings need one: see judge_lookup.
+[[nodiscard]] std::optional<http_request> lookup_for(const channel_type& type,
+                                                     const json::object& settings);
+
+/// Whether these settings make the type send its JSON as the fields of a form or query.
+[[nodiscard]] bool sends_fields(const channel_type& type, const json::object& settings);
 
 /// The elements of the type's `each`, or one empty text.
 [[nodiscard]] std::vector<std::string> recipients_in(const channel_type& type,

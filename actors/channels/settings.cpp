@@ -3,184 +3,18 @@
 #include <algorithm>
 #include <array>
 
-#include <boost/json/parse.hpp>
 #include <boost/json/serialize.hpp>
 #include <re2/re2.h>
 
-#include "actors/channels/holes.hpp"
+#include "actors/channels/common_settings.hpp"
 #include "actors/channels/mail.hpp"
 #include "actors/channels/requests.hpp"
+#include "actors/channels/setting_values.hpp"
 #include "cluster/identity/base64url.hpp"
-#include "proto/fields/meant.hpp"
 #include "proto/vocabulary/text.hpp"
 
 namespace statushive::channels {
 namespace {
-
-constexpr size_t setting_bytes_max = 8192;
-
-std::string meant_as(text_form form, std::string_view typed) {
-  return meant_text({.name = {}, .form = form}, typed);
-}
-
-std::string allowed_for(const channel_setting& about) {
-  using enum setting_kind;
-  std::string choices;
-  for (const auto& one : about.choices)
-    choices += (choices.empty() ? "one of " : ", ") + one;
-  const auto what = [&]() -> std::string {
-    switch (about.kind) {
-      case text: return "one line of text";
-      case url: return "an http or https URL without a password";
-      case host: return "a host name without a port";
-      case email: return "an e-mail address";
-      case emails: return "1 to 20 e-mail addresses";
-      case phone: return "a phone number with its country code";
-      case phones: return "1 to 20 phone numbers with their country code";
-      case number: return "a whole number";
-      case choice: return choices;
-      case headers: return "an object of headers, none of them about the connection";
-      case body: return "a JSON object or array";
-    }
-    return {};
-  }();
-  return about.example.empty() || about.kind == choice ? what : what + ", such as " + about.example;
-}
-
-/// The elements of an array, or what separators divide a text into.
-std::vector<std::string> parts_of(const json::value& given, std::string_view separators) {
-  std::vector<std::string> parts;
-  if (given.is_array()) {
-    for (const auto& one : given.get_array())
-      parts.push_back(text_of(&one));
-    return parts;
-  }
-  parts.emplace_back();
-  bool is_quoted = false;
-  for (const char c : text_of(&given)) {
-    is_quoted ^= c == '"';
-    !is_quoted&& separators.find(c) != separators.npos ? void(parts.emplace_back())
-                                                       : parts.back().push_back(c);
-  }
-  std::erase_if(parts, [](const auto& one) { return trimmed(one).empty(); });
-  return parts;
-}
-
-// Each of these: null for what is none.
-
-json::value meant_email(const std::string& typed) {
-  const auto address = meant_as(text_form::email, typed);
-  return is_mail_address(address) ? json::value(address) : json::value();
-}
-
-json::value meant_phone(const std::string& typed) {
-  auto digits = typed;
-  RE2::GlobalReplace(&digits, R"(\(0\)|[\s\p{Z}\p{Cf}\p{Pd}./()])", "");
-  RE2::Replace(&digits, "^00", "+");
-  return RE2::FullMatch(digits, R"(\+[1-9]\d{5,14})") ? json::value(digits) : json::value();
-}
-
-json::value meant_list(const json::value& given, json::value (*meant)(const std::string&)) {
-  json::array all;
-  for (const auto& part : parts_of(given, ",;\n")) {
-    auto one = meant(part);
-    if (one.is_null()) return {};
-    if (std::ranges::count(all, one) == 0) all.push_back(std::move(one));
-  }
-  if (all.empty() || all.size() > recipients_max) return {};
-  return all;
-}
-
-json::value meant_headers(const std::string& typed) {
-  auto all = parsed_object(typed);
-  for (const auto& line :
-       typed.starts_with('{') ? std::vector<std::string>() : parts_of(json::string(typed), "\n")) {
-    const auto colon = line.find(':');
-    if (colon == line.npos) return {};
-    all[trimmed(line.substr(0, colon))] = line.substr(colon + 1);
-  }
-  for (auto& header : all) {
-    const std::string value(trimmed(text_of(&header.value())));
-    const bool is_ours =
-        RE2::FullMatch(ascii_lower(header.key()),
-                       "host|content-length|transfer-encoding|connection|expect|upgrade");
-    if (is_ours || !is_header(header.key(), value)) return {};
-    header.value() = value;
-  }
-  if (all.empty() && typed != "{}") return {};
-  return all;
-}
-
-json::value meant_setting(const channel_setting& about, const json::value& given) {
-  using enum setting_kind;
-  std::string typed(trimmed(text_of(&given)));
-  json::error_code failed;
-  int64_t whole = 0;
-  bool is_sound = !given.is_structured();
-  switch (about.kind) {
-    case email: return meant_email(typed);
-    case emails: return meant_list(given, meant_email);
-    case phone: return meant_phone(typed);
-    case phones: return meant_list(given, meant_phone);
-    case headers: return meant_headers(typed);
-    case number:
-      return RE2::FullMatch(typed, R"((-?\d+))", &whole) ? json::value(whole) : json::value();
-    case body: {
-      auto tree = json::parse(typed, failed);
-      return tree.is_structured() ? tree : json::value();
-    }
-    case choice: {
-      const auto found = std::ranges::find(about.choices, folded_name(typed), folded_name);
-      return found == about.choices.end() ? json::value() : json::value(*found);
-    }
-    case url:
-      typed = meant_as(text_form::url, typed);
-      is_sound = parse_url(typed).has_value();
-      break;
-    case host:
-      if (ip_address::parse(typed)) break;
-      is_sound = typed.find(':') == typed.npos && parse_url(browser_url("http://" + typed));
-      typed = meant_as(text_form::host, typed);
-      break;
-    case text: break;
-  }
-  return is_sound && !has_control_characters(typed) ? json::value(typed) : json::value();
-}
-
-/// The server that the setting names, if it names one.
-std::string server_in(const channel_setting& about, const std::string& value) {
-  if (about.kind == setting_kind::host) return value;
-  return about.kind == setting_kind::url ? meant_as(text_form::origin, value) : std::string();
-}
-
-result<json::value> checked_setting(const channel_setting& about, const json::value& given,
-                                    const address_policy& policy) {
-  const auto path = "settings." + about.name;
-  const auto typed = text_of(&given);
-  if (typed.size() > setting_bytes_max) {
-    return invalid_field(path, "has " + std::to_string(typed.size()) + " bytes, allowed are " +
-                                   std::to_string(setting_bytes_max));
-  }
-  auto value = meant_setting(about, given);
-  const auto text = text_of(&value);
-  if (value.is_null() || (!about.pattern.empty() && !RE2::FullMatch(text, about.pattern)) ||
-      (about.is_generated && !signing_key_in(text))) {
-    const auto is = about.is_secret ? "is not acceptable" : "is " + json_value(typed).summary();
-    return invalid_field(path, is + ", allowed is " + allowed_for(about));
-  }
-  // Against a type without settings: a template may name none of them.
-  const auto mistake = about.kind == setting_kind::body ? mistake_in(value, {}) : std::nullopt;
-  if (mistake) return invalid_field(path, *mistake);
-  const auto address = about.kind == setting_kind::url ? parse_url(text)->literal
-                                                       : ip_address::parse(server_in(about, text));
-  if (const auto refusal = address ? policy.refusal(*address) : std::nullopt) {
-    return invalid_field(path, "is at " + address->str() + ", which is not public (" +
-                                   std::string(*refusal) + ')')
-        .hinting("an administrator can open it: statushivectl settings set allow_targets +" +
-                 address->str());
-  }
-  return value;
-}
 
 error unknown_setting(const channel_type& type, const std::string& name) {
   std::string known;
@@ -192,23 +26,83 @@ error unknown_setting(const channel_type& type, const std::string& name) {
       .hinting("known here: " + known);
 }
 
+/// Moves the name of `"from": "Name <address>"` to `from_name`, unless that is given, too.
+json::object with_sender_name(const channel_type& type, json::object given) {
+  std::string name;
+  if (!type.manner.sends_mail || !trimmed(text_in(given, "from_name")).empty() ||
+      !RE2::FullMatch(text_in(given, "from"), R"re(\s*"?([^<>]*?)"?\s*<[^<>]*>\s*)re", &name)) {
+    return given;
+  }
+  if (!name.empty()) given["from_name"] = name;
+  return given;
+}
+
+/// The channel's own proxy with all that lets it read the requests; empty if it cannot read them.
+std::string reading_proxy(const channel_type& type, const json::object& settings) {
+  const auto proxy = common_setting(type, settings, "proxy");
+  if (proxy.empty() || proxy == "none") return {};
+  auto openings = common_setting(type, settings, "ca_certificate") +
+                  common_setting(type, settings, "skip_verification");
+  if (type.manner.sends_mail && text_in(settings, "security") == "none") openings += "smtp";
+  if (text_in(type.send, "url").starts_with("http://")) openings += "http";
+  for (const auto& about : type.settings) {
+    const bool is_url = about.kind == setting_kind::url;
+    if (is_url && server_in(about, text_in(settings, about.name)).starts_with("http://"))
+      openings += about.name;
+  }
+  return openings.empty() ? openings : proxy + ' ' + openings;
+}
+
+/// How the change brings the channel's secrets to somebody new; empty if it does not.
+std::string_view new_reader(const channel_type& type, const json::object& before,
+                            const json::object& after) {
+  for (const auto& about : type.settings) {
+    if (after.contains(about.name) && server_in(about, text_in(after, about.name)) !=
+                                          server_in(about, text_in(before, about.name))) {
+      return "the server changes";
+    }
+  }
+  if (type.manner.sends_mail && mail_port_in(after) != mail_port_in(before))
+    return "the port changes";
+  const auto proxy = reading_proxy(type, after);
+  return proxy.empty() || proxy == reading_proxy(type, before) ? "" : "a proxy could read it";
+}
+
+result<void> check_together(const channel_type& type, const json::object& all) {
+  if (type.manner.sends_mail) {
+    if (const auto server = mail_server_in(all); !server) return server.failure();
+    return {};
+  }
+  for (const auto& about : type.settings) {
+    if (about.kind == setting_kind::body && all.contains(about.name) &&
+        all.at(about.name).is_array() && sends_fields(type, all)) {
+      return invalid_field(
+          "settings." + about.name,
+          "must be a JSON object to be sent as a form or query, such as " + about.example);
+    }
+  }
+  return {};
+}
+
 }  // namespace
 
 result<json::object> changed_settings(const channel_type& type, const json::object& before,
-                                      const json::object& given, const address_policy& policy) {
-  for (const auto& one : given) {
+                                      const json::object& typed, const address_policy& policy) {
+  for (const auto& one : typed) {
     const std::string name(one.key());
     if (std::ranges::count(type.settings, name, &channel_setting::name) == 0)
       return unknown_setting(type, name);
   }
+  const auto given = with_sender_name(type, typed);
   json::object all;
-  bool has_moved = false;
   const channel_setting* left_behind = nullptr;
   for (const auto& about : type.settings) {
     const auto& name = about.name;
     if (!given.contains(name) && before.contains(name)) {
       all[name] = before.at(name);
-      if (about.is_secret && !about.is_generated) left_behind = &about;
+      // A generated key never leaves, and a proxy's login goes to that proxy alone.
+      if (about.is_secret && !about.is_generated && about.kind != setting_kind::proxy)
+        left_behind = &about;
       continue;
     }
     const auto wanted =
@@ -219,18 +113,36 @@ result<json::object> changed_settings(const channel_type& type, const json::obje
           .at("settings." + name);
     }
     if (wanted == "") continue;
-    auto value = checked_setting(about, wanted, policy);
+    auto value = checked_setting(type, about, wanted, policy);
     if (!value) return value.failure();
-    all[name] = *std::move(value);
-    has_moved |= server_in(about, text_in(all, name)) != server_in(about, text_in(before, name));
+    const bool is_off = value->is_bool() && !value->get_bool() && about.fallback.empty();
+    if (!is_off) all[name] = *std::move(value);
   }
-  if (has_moved && left_behind != nullptr) {
+  if (auto sound = check_together(type, all); !sound) return sound.failure();
+  if (const auto why = new_reader(type, before, all); !why.empty() && left_behind != nullptr) {
     return invalid_field("settings." + left_behind->name,
-                         "must be given again, or null, when the server changes");
+                         "must be given again, or null, when " + std::string(why));
   }
-  if (!type.manner.sends_mail) return all;
-  if (const auto server = mail_server_in(all); !server) return server.failure();
   return all;
+}
+
+result<void> check_level(const channel_type& type, const json::object& settings,
+                         uint32_t cluster_level) {
+  for (const auto& about : type.settings) {
+    if (about.since_level <= cluster_level || !settings.contains(about.name)) continue;
+    if (!about.level_pattern.empty() &&
+        !RE2::PartialMatch(text_in(settings, about.name), about.level_pattern)) {
+      continue;
+    }
+    const auto path = "settings." + about.name;
+    return error(errc::failed_precondition, "feature_level_too_low",
+                 (about.level_pattern.empty() ? path : "this value of " + path) +
+                     " needs feature level " + std::to_string(about.since_level) +
+                     ", and the cluster is at " + std::to_string(cluster_level))
+        .at(path)
+        .hinting("a member runs an older version: update all of them");
+  }
+  return {};
 }
 
 json::object generate_keys(const channel_type& type, json::object& settings,

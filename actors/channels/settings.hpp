@@ -6,16 +6,19 @@
 
 namespace statushive::channels {
 
-inline constexpr size_t recipients_max = 20;
-
 /// A channel's settings after a change: what is given as people meant it, null removed, defaults
-/// filled in. A secret does not follow a channel to another server unless it is given again, for
-/// whoever may edit could read it there. Errors: invalid_argument at `settings.NAME`, with an
-/// example and without a secret's value.
+/// filled in. A secret must be given again before it goes to another server, or through a proxy
+/// that can read it, because whoever may edit could read it there. Errors: invalid_argument at
+/// `settings.NAME`, with an example and without a secret's value.
 [[nodiscard]] result<json::object> changed_settings(const channel_type& type,
                                                     const json::object& before,
-                                                    const json::object& given,
+                                                    const json::object& typed,
                                                     const address_policy& policy);
+
+/// Refuses settings that a node at the cluster's feature level would ignore. Errors:
+/// failed_precondition `feature_level_too_low` at `settings.NAME`.
+[[nodiscard]] result<void> check_level(const channel_type& type, const json::object& settings,
+                                       uint32_t cluster_level);
 
 /// Makes the keys that the type generates and the settings lack. Answers these.
 [[nodiscard]] json::object generate_keys(const channel_type& type, json::object& settings,

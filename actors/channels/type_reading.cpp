@@ -8,6 +8,7 @@
 #include <toml++/toml.h>
 
 #include "actors/channels/channel_type.hpp"
+#include "actors/channels/common_settings.hpp"
 #include "actors/channels/holes.hpp"
 #include "proto/model/notifications/notification.hpp"
 #include "proto/vocabulary/text.hpp"
@@ -62,6 +63,12 @@ class declared {
 
   [[nodiscard]] std::string text() const { return value<std::string>({}, "text in quotes"); }
   [[nodiscard]] bool flag() const { return value<bool>(false, "true or false"); }
+
+  [[nodiscard]] std::string pattern() const {
+    if (const RE2 compiled(text(), RE2::Quiet); !compiled.ok())
+      refuse("is no regular expression: " + compiled.error());
+    return text();
+  }
 
   template <class Words = words>
   [[nodiscard]] std::string one_of(const Words& known) const {
@@ -155,8 +162,9 @@ void check_name(const declared& at, const std::string& name) {
 
 channel_setting read_setting(const declared& at, const std::string& name) {
   check_name(at, name);
-  at.allow_only(
-      {"kind", "required", "secret", "generate", "default", "choices", "check", "example"});
+  at.allow_only({"kind", "required", "secret", "generate", "default", "choices", "example",
+                 "description", "advanced", "check", "accept", "wanted", "usual", "warning",
+                 "level", "level_if", "for", "replaces", "fills"});
   channel_setting setting;
   setting.name = name;
   const bool is_secret_text = at["kind"].text() == "secret";
@@ -168,27 +176,53 @@ channel_setting read_setting(const declared& at, const std::string& name) {
   setting.is_generated = at["generate"].flag();
   setting.is_secret = at["secret"].flag() || is_secret_text || setting.is_generated;
   if (setting.kind == setting_kind::choice) setting.choices = at["choices"].needed().texts();
-  setting.pattern = at["check"].text();
+  setting.pattern = at["check"].pattern();
   setting.example = at["example"] ? at["example"].text() : setting.fallback;
-  if (const RE2 pattern(setting.pattern, RE2::Quiet); !pattern.ok())
-    at["check"].refuse("is no regular expression: " + pattern.error());
+  setting.description = at["description"].text();
+  setting.is_advanced = at["advanced"] ? at["advanced"].flag() : !setting.is_required;
+  setting.other_forms = at["accept"].pattern();
+  setting.wanted = at["wanted"].text();
+  setting.usual_pattern = at["usual"].pattern();
+  setting.warning = at["warning"].text();
+  setting.since_level = static_cast<uint32_t>(at["level"].number(1, 1000));
+  setting.level_pattern = at["level_if"].pattern();
+  setting.occasion = at["for"].one_of({"alert", "recovery"});
+  setting.replaces = at["replaces"].text();
+  setting.fills = at["fills"] ? at["fills"].one_of({"json", "query"}) : "json";
   return setting;
 }
 
+/// The patterns that values must match, by the values' names.
+json::object read_condition(const declared& at, const channel_type& type) {
+  json::object patterns;
+  for (const auto& name : at.names()) {
+    if (const auto mistake = mistake_in(json::value('{' + name + '}'), type)) at.refuse(*mistake);
+    patterns[name] = at[name].pattern();
+  }
+  return patterns;
+}
+
 json::object read_request(const declared& at, const channel_type& type) {
-  at.allow_only({"method", "url", "query", "headers", "basic", "json", "form", "add", "like"});
+  at.allow_only({"method", "url", "query", "headers", "basic", "json", "form", "encode", "add",
+                 "like", "if", "take"});
   json::object request;
   for (const auto& name : at.names()) {
     const auto member = at[name];
     auto& value = request[name];
+    if (name == "if") {
+      value = read_condition(member, type);
+      continue;
+    }
     if (name == "json" || name == "add") {
       value = member.tree();
-    } else if (name == "query" || name == "headers" || name == "form") {
+    } else if (name == "query" || name == "headers" || name == "form" || name == "take") {
       value = member.scalars();
+    } else if (name == "encode") {
+      value = member.one_of({"form", "query"});
     } else if (name == "like") {
       value = member.one_of(choice_names<notification_kind>);
     } else {
-      value = name == "method" ? member.one_of({"POST", "PUT", "PATCH"}) : member.text();
+      value = name == "method" ? member.one_of({"POST", "PUT", "PATCH", "GET"}) : member.text();
     }
     if (const auto mistake = mistake_in(value, type)) member.refuse(*mistake);
   }
@@ -198,7 +232,7 @@ json::object read_request(const declared& at, const channel_type& type) {
 json::object read_by_kind(const declared& at, const channel_type& type) {
   json::object all;
   for (const auto& name : at.names()) {
-    if (!enum_named<notification_kind>(name))
+    if (!enum_named<notification_kind>(name) && name != "gathered_end")
       at[name].refuse("is no kind of message, such as up or test");
     all[name] = read_request(at[name], type);
   }
@@ -207,12 +241,13 @@ json::object read_by_kind(const declared& at, const channel_type& type) {
 
 json::object read_answer(const declared& at) {
   at.allow_only({"status", "text", "json", "error", "code", "wait", "wait_unit", "later", "gone",
-                 "never", "keep", "moved"});
+                 "never", "no", "keep", "moved", "advice"});
   json::object answer;
   for (const auto& name : at.names()) {
-    if (name == "json" || name == "keep" || name == "moved") {
+    if (name == "json" || name == "keep" || name == "moved" || name == "advice") {
       answer[name] = at[name].scalars();
-    } else if (name == "status" || name == "later" || name == "gone" || name == "never") {
+    } else if (name == "status" || name == "later" || name == "gone" || name == "never" ||
+               name == "no") {
       auto& marks = answer[name].emplace_object();
       for (const auto& one : at[name].texts())
         marks[one] = true;
@@ -226,12 +261,14 @@ json::object read_answer(const declared& at) {
 channel_type read_type(const declared& at, const std::string& name) {
   check_name(at, name);
   at.allow_only({"label", "repeat", "escape", "each", "refresh", "sign", "lead", "tickets",
-                 "transport", "fields", "limit", "maps", "send", "on", "also", "answer"});
+                 "transport", "fields", "limit", "maps", "lookup", "send", "case", "on", "also",
+                 "answer"});
   channel_type type;
   type.name = name;
   type.label = at["label"].needed().text();
   type.repeat = at["repeat"] ? at["repeat"].one_of({"merged", "replaced", "visible"}) : "visible";
-  type.escape = at["escape"].one_of({"entities", "html", "markdown"});
+  type.escape = at["escape"].one_of(
+      {"entities", "html", "markdown", "discord", "mattermost", "rocket_chat", "inert"});
   type.is_signed = !at["sign"].one_of({"standard-webhooks"}).empty();
   type.manner = {static_cast<uint8_t>(at["lead"].number(0, 10)), at["tickets"].flag(),
                  std::chrono::ceil<std::chrono::seconds>(at["refresh"].duration()),
@@ -244,6 +281,7 @@ channel_type read_type(const declared& at, const std::string& name) {
     const auto kind = type.settings.emplace_back(read_setting(at["fields"][one], one)).kind;
     if (kind == setting_kind::emails || kind == setting_kind::phones) lists.emplace_back(one);
   }
+  add_common_settings(type);
   type.each = at["each"].one_of(lists);
   const auto limit = at["limit"];
   limit.allow_only({"every", "burst", "bytes"});
@@ -256,6 +294,13 @@ channel_type read_type(const declared& at, const std::string& name) {
   if (!at["send"]["url"] || !(at["send"]["json"] || at["send"]["form"]))
     at["send"].refuse("needs url, and json or form");
   type.send = read_request(at["send"], type);
+  if (at["lookup"] && (!at["lookup"]["url"] || !at["lookup"]["take"]))
+    at["lookup"].refuse("needs url and take");
+  type.lookup = read_request(at["lookup"], type);
+  for (const auto& one : at["case"].names()) {
+    if (!at["case"][one]["if"]) at["case"][one].refuse("needs if");
+    type.cases[one] = read_request(at["case"][one], type);
+  }
   type.on = read_by_kind(at["on"], type);
   type.also = read_by_kind(at["also"], type);
   type.answer = read_answer(at["answer"]);
