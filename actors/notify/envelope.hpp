@@ -27,10 +27,23 @@ struct envelope {
                                                           const notification_id& id,
                                                           const channel_spec& to, node_id self);
 
-/// What fills the holes of a channel type. Links begin with `server`; without one there are none.
-[[nodiscard]] boost::json::object values_of(const envelope& what, const std::string& server,
+/// The message with no more than the channel's readers may see: see the setting `hide_target`.
+[[nodiscard]] notification visible_part(const notification& message, const channel_spec& to,
+                                        const channels::channel_type& type);
+
+/// What fills the holes of the channel's type, with the channel's own templates applied. Links
+/// begin with `server`; without one there are none.
+[[nodiscard]] boost::json::object values_of(const envelope& what,
+                                            const channels::channel_type& type,
+                                            const std::string& server,
                                             const cluster::cluster_key& key);
-/// Leaves of them what no provider has a reason to refuse.
+/// The same for a type without templates.
+[[nodiscard]] inline boost::json::object values_of(const envelope& what, const std::string& server,
+                                                   const cluster::cluster_key& key) {
+  return values_of(what, {}, server, key);
+}
+/// Removes what a provider may have refused: buttons, threads and great length. Title and text
+/// stay, and the link follows the text.
 void make_plain(boost::json::object& values);
 
 }  // namespace statushive::notify

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "actors/channels/message_style.hpp"
+#include "actors/channels/safe_text.hpp"
 #include "actors/zones/wall_clock.hpp"
 #include "proto/model/automatic_incident.hpp"
 #include "proto/model/checks/reasons.hpp"
@@ -33,7 +35,8 @@ std::pair<translation, translation> phrases_of(alert_topic topic) {
     case alert_topic::incident:
       return {{"Incident: {}", "Incident\u00a0: {}"}, {"Resolved: {}", "Résolu\u00a0: {}"}};
     case alert_topic::certificate:
-      return {{"The certificate of {} expires in {}", "Le certificat de {} expire dans {}"}, {}};
+      return {{"The certificate of {} expires in {}", "Le certificat de {} expire dans {}"},
+              {"The certificate of {} was renewed", "Le certificat de {} a été renouvelé"}};
     case alert_topic::node:
       return {{"Node {} needs attention", "Le nœud {} a un problème"},
               {"Node {} is well again", "Le nœud {} va de nouveau bien"}};
@@ -55,6 +58,41 @@ translation status_words(incident_status status) {
   return {};
 }
 
+/// `Blog, Wiki, Shop, …`: the first of the summary's subjects of which `is_meant` holds.
+std::string names_in(const storm_summary& storm, size_t count,
+                     bool (*is_meant)(const summary_line&)) {
+  constexpr size_t names_max = 3;
+  std::string names;
+  size_t named = 0;
+  for (const auto& line : storm.lines) {
+    if (!is_meant(line) || named == std::min(count, names_max)) continue;
+    names += (named++ == 0 ? "" : ", ") +
+             channels::fitted(channels::one_line(line.facts.name), channels::markup::none, {40});
+  }
+  return named > 0 && named < count ? names + ", …" : names;
+}
+
+bool is_outage_line(const summary_line& line) {
+  return line.kind == notification_kind::down;
+}
+bool is_recovery_line(const summary_line& line) {
+  return line.kind == notification_kind::up;
+}
+bool is_other_line(const summary_line& line) {
+  return !is_outage_line(line) && !is_recovery_line(line);
+}
+
+void remove_target(alert_facts& facts) {
+  // A certificate is named after its host, and its detail is the monitor's name.
+  if (facts.topic == alert_topic::certificate) {
+    facts.name = facts.detail;
+    facts.target.clear();
+  }
+  if (facts.topic != alert_topic::monitor) return;
+  facts.target.clear();
+  if (facts.reason != failure_reason::http_status) facts.detail.clear();
+}
+
 class message_writer {
  public:
   message_writer(const notification& message, page_language language, const std::string& zone)
@@ -64,6 +102,7 @@ class message_writer {
     const auto& facts = message_.facts;
     if (message_.summary) return summarise(*message_.summary);
     made_.title = made_.subject = title_of(message_.kind, facts);
+    fill_placeholders(facts);
     if (message_.kind == confirmation) {
       made_.text =
           say({"Somebody asked for the updates of this status page to be sent to your address. If "
@@ -104,7 +143,21 @@ class message_writer {
     return text + (here.zone == "UTC" ? "" : " (" + rfc3339(moment).substr(11, 5) + " UTC)");
   }
 
+  void fill_placeholders(const alert_facts& facts) {
+    made_.state = say(tag());
+    made_.reason = reason_of(facts);
+    made_.began = time_text(facts.since);
+    if (facts.until) made_.ended = time_text(*facts.until);
+    made_.duration = length_text(length_of(facts), language_);
+  }
+
+  [[nodiscard]] std::chrono::milliseconds length_of(const alert_facts& facts) const {
+    return facts.until.value_or(message_.created_at) - facts.since;
+  }
+
   [[nodiscard]] translation tag() const {
+    if (message_.kind == test) return {"test", "essai"};
+    if (message_.facts.is_late) return {"back after an outage", "rétabli après une panne"};
     if (message_.kind == unwatched) return {"unwatched", "non surveillé"};
     if (message_.kind == acknowledged) return {"acknowledged", "acquitté"};
     if (message_.facts.status) return status_words(*message_.facts.status);
@@ -132,8 +185,17 @@ class message_writer {
   }
 
   [[nodiscard]] std::string title_of(notification_kind kind, const alert_facts& facts) const {
-    const auto length = facts.until.value_or(message_.created_at) - facts.since;
-    return say(phrase_for(kind, facts.topic), {facts.name, length_text(length, language_)});
+    auto phrase = phrase_for(kind, facts.topic);
+    if (facts.is_late) {
+      phrase = {"{} was down for {}, and is up again",
+                "{} a été en panne pendant {}, et est rétabli"};
+    } else if (channels::is_expiry(message_)) {
+      phrase = {"The certificate of {} has expired", "Le certificat de {} a expiré"};
+    } else if (kind == unwatched && facts.topic == alert_topic::certificate) {
+      phrase = {"The certificate of {} is no longer checked",
+                "Le certificat de {} n’est plus vérifié"};
+    }
+    return say(phrase, {facts.name, length_text(length_of(facts), language_)});
   }
 
   /// Checks say it in English.
@@ -153,14 +215,21 @@ class message_writer {
     add_line(say({"{}: {}", "{}\u00a0: {}"}, {say(name), value}));
   }
 
+  [[nodiscard]] translation expiry_label() const {
+    if (message_.kind == up) return {"Expiry of the old one", "Expiration de l’ancien"};
+    if (channels::is_expiry(message_)) return {"Expired", "Expiré le"};
+    return {"Expires", "Expire le"};
+  }
+
   /// Times first: where a provider takes little, the end is cut.
   void list_facts(const alert_facts& facts) {
     if (message_.kind == acknowledged) add({"By", "Par"}, facts.acknowledged_by);
     if (facts.topic == alert_topic::certificate) {
-      add({"Expires", "Expire le"}, time_text(facts.until.value_or(facts.since)));
+      add(expiry_label(), time_text(facts.until.value_or(facts.since)));
       return add({"Monitor", "Moniteur"}, facts.detail);
     }
-    add({"Since", "Depuis"}, time_text(facts.since));
+    add(facts.is_late ? translation{"From", "Début"} : translation{"Since", "Depuis"},
+        time_text(facts.since));
     if (facts.until) add({"Until", "Jusqu’à"}, time_text(*facts.until));
     if (facts.status) {
       add({"Status", "Statut"}, say(status_words(*facts.status)));
@@ -174,6 +243,10 @@ class message_writer {
               std::to_string(facts.failed_checks));
     }
     add({"Target", "Cible"}, facts.target);
+    if (facts.is_late) {
+      add_line(say({"This outage could only be reported after it had ended.",
+                    "Cette panne n’a pu être signalée qu’après sa fin."}));
+    }
     if (message_.kind != unstable) return;
     add_line(
         say({"It went down and up again and again. The next message comes after 10 minutes without "
@@ -183,20 +256,25 @@ class message_writer {
   }
 
   [[nodiscard]] message_words summarise(const storm_summary& storm) {
-    const auto count = [&](size_t number, const translation& phrase) {
-      if (number > 0)
-        made_.title += (made_.title.empty() ? "" : ", ") + say(phrase, {std::to_string(number)});
+    const auto count = [&](size_t number, const translation& phrase,
+                           bool (*is_meant)(const summary_line&)) {
+      if (number == 0) return;
+      made_.title += (made_.title.empty() ? "" : ", ") + say(phrase, {std::to_string(number)});
+      const auto names = is_meant != nullptr ? names_in(storm, number, is_meant) : std::string();
+      if (!names.empty()) made_.title += " (" + names + ')';
     };
     const bool is_over = storm.still_down == 0 && storm.other == 0;
-    count(storm.down, {"{} more down", "{} de plus en panne"});
-    count(storm.up, is_over ? translation{"All {} are up again", "Les {} sont tous rétablis"}
-                            : translation{"{} up again", "{} de nouveau en service"});
-    count(storm.other, {"{} with other news", "{} avec d’autres nouvelles"});
-    if (storm.down == 0) count(storm.still_down, {"{} still down", "{} encore en panne"});
+    count(storm.down, {"{} more down", "{} de plus en panne"}, is_outage_line);
+    count(storm.up,
+          is_over ? translation{"All {} are up again", "Les {} sont tous rétablis"}
+                  : translation{"{} up again", "{} de nouveau en service"},
+          is_recovery_line);
+    count(storm.other, {"{} with other news", "{} avec d’autres nouvelles"}, is_other_line);
+    if (storm.down == 0) count(storm.still_down, {"{} still down", "{} encore en panne"}, nullptr);
     made_.subject = say({"[summary] {}", "[résumé] {}"}, {made_.title});
     add({"As of", "À la date du"}, time_text(message_.created_at));
     for (const auto& [kind, facts] : storm.lines)
-      add_line(kind == down
+      add_line(kind == down || facts.is_late
                    ? say({"{}: {}", "{}\u00a0: {}"}, {title_of(kind, facts), reason_of(facts)})
                    : title_of(kind, facts));
     const size_t all = storm.down + storm.up + storm.other;
@@ -219,6 +297,29 @@ message_words words_of(const notification& message, page_language language,
   return message_writer(message, language, time_zone).write();
 }
 
+notification without_targets(notification message) {
+  remove_target(message.facts);
+  if (!message.summary) return message;
+  for (auto& line : message.summary->lines)
+    remove_target(line.facts);
+  return message;
+}
+
+std::string dashboard_path_of(const notification& message) {
+  const auto& facts = message.facts;
+  if (message.summary) return {};
+  if (facts.topic == alert_topic::monitor) return "monitors/" + facts.subject.str();
+  return facts.topic == alert_topic::incident ? "incidents/" + facts.subject.str() : std::string();
+}
+
+std::string_view dashboard_label_of(const notification& message, page_language language) {
+  if (dashboard_path_of(message).empty())
+    return in_language({"Open the dashboard", "Ouvrir le tableau de bord"}, language);
+  if (message.facts.topic == alert_topic::incident)
+    return in_language({"View the incident", "Voir l’incident"}, language);
+  return in_language({"View the monitor", "Voir le moniteur"}, language);
+}
+
 std::string type_of(const notification& message) {
   auto word = name_of(message.kind);
   if (message.facts.topic != alert_topic::monitor)
@@ -229,7 +330,7 @@ std::string type_of(const notification& message) {
 bool asks_for_somebody(const notification& message) {
   using enum notification_kind;
   const auto kind = message.kind;
-  return message.facts.topic != alert_topic::page &&
+  return message.facts.topic != alert_topic::page && !message.facts.is_late &&
          (kind == down || kind == unstable || kind == reminder || kind == update);
 }
 
