@@ -44,6 +44,8 @@ struct linked_alert {
   shown_notification shown;
   standing now = standing::nothing_to_do;
   std::string acknowledged_by;
+  std::string dashboard_path = {};   ///< Such as `monitors/ID`; empty: the dashboard's start.
+  std::string dashboard_label = {};  ///< Of the link to it, in the message's language.
 };
 
 /// Filters and previews fetch links by themselves, so only a button acts.

@@ -6,6 +6,7 @@
 
 #include "cluster/ctl/byte_size.hpp"
 #include "cluster/ctl/duration.hpp"
+#include "cluster/ctl/table.hpp"
 
 namespace statushive::ctl {
 namespace {
@@ -128,6 +129,10 @@ result<void> print_answer(context& with, const std::string& body, const renderer
   } else {
     with.io.out << render(*answer);
     if (const auto hint = text_of(*answer, "hint"); !hint.empty()) advise(with.io, hint);
+  }
+  for (const auto& warning : texts_of(object_of(*answer, "channel"), "warnings")) {
+    with.io.out.flush();
+    with.io.err << "warning: " << printable(warning) << '\n';
   }
   if (const auto count = number_of(*answer, "unalerted_monitors"); !count.empty()) {
     with.io.out.flush();

@@ -96,6 +96,10 @@ html_answer alert_page(const linked_alert& about) {
   }
   if (!standing.empty()) content += "<p><strong>" + escaped(standing) + "</strong></p>\n";
   if (is_open) content += form_with({}, in_language({"Acknowledge", "Acquitter"}, looks.language));
+  if (about.shown.message.facts.topic != alert_topic::page) {
+    content += "<p><a href=\"" + escaped(link_from("/alert/-", about.dashboard_path)) + "\">" +
+               escaped(about.dashboard_label) + "</a></p>\n";
+  }
   return card(looks, about.shown.title, content);
 }
 

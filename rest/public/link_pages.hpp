@@ -10,7 +10,7 @@ namespace statushive::rest {
 
 // What links in messages lead to. Each form posts to the address of its page.
 
-/// With a button while the alert can be acknowledged.
+/// With a link into the dashboard, and a button while the alert can be acknowledged.
 [[nodiscard]] html_answer alert_page(const linked_alert& about);
 
 /// Asks for the step, or says that it is done. Of `ask`: `typed` and `refusal` are of a try that

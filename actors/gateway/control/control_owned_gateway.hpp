@@ -25,6 +25,11 @@ struct completion {
   static void reveal(Spec& /*made*/) {}
 };
 
+/// Adds what is not stored to a resource that is about to be shown. Overloaded for the kinds that
+/// have such fields. Called on any thread.
+template <class Spec>
+void annotate(const gateway_services& /*with*/, Spec& /*shown*/) {}
+
 /// owned_gateway over the node's control plane.
 template <class Spec>
 class control_owned_gateway final : public owned_gateway<Spec> {
@@ -42,12 +47,14 @@ class control_owned_gateway final : public owned_gateway<Spec> {
     auto found = storage::owned_store<Spec>::list(services_.control.view(), who.account,
                                                   {query.limit, query.offset}, query.name);
     if (!found) return answer(found.failure());
+    for (auto& one : found->resources)
+      annotate(services_, one.spec);
     answer(owned_list<Spec>{std::move(found->resources), found->total});
   }
 
   void show(const caller& who, const id_type& id, reply<resource> answer) override {
     if (services_.is_stopping) return answer(refused_stopping());
-    answer(existing(who, id));
+    annotating(std::move(answer))(existing(who, id));
   }
 
   void create(const caller& who, Spec spec, reply<resource> answer) override {
@@ -59,7 +66,8 @@ class control_owned_gateway final : public owned_gateway<Spec> {
     if (auto whole = added.complete(services_, who, nullptr, all); !whole)
       return answer(whole.failure());
     const auto id = services_.proposer.template make_id<id_type>();
-    const reply<resource> show = [added, id, answer = std::move(answer)](result<resource> made) {
+    const reply<resource> show = [added, id,
+                                  answer = annotating(std::move(answer))](result<resource> made) {
       // Another id: an earlier request with the same idempotency key made it.
       if (made && made->id == id) added.reveal(made->spec);
       answer(std::move(made));
@@ -79,7 +87,7 @@ class control_owned_gateway final : public owned_gateway<Spec> {
       return answer(whole.failure());
     }
     services_.proposer.propose(who, update_owned<Spec>{id, std::move(patch)},
-                               told_to(std::move(answer), decode<resource>));
+                               told_to(annotating(std::move(answer)), decode<resource>));
   }
 
   void remove(const caller& who, const id_type& id, reply<void> answer) override {
@@ -88,6 +96,12 @@ class control_owned_gateway final : public owned_gateway<Spec> {
   }
 
  private:
+  [[nodiscard]] reply<resource> annotating(reply<resource> answer) const {
+    return [with = services_, answer = std::move(answer)](result<resource> shown) {
+      if (shown) annotate(with, shown->spec);
+      answer(std::move(shown));
+    };
+  }
   [[nodiscard]] result<resource> existing(const caller& who, const id_type& id) const {
     return owned(storage::owned_store<Spec>::find(services_.control.view(), id), who,
                  Spec::kind.noun, id);

@@ -3,10 +3,12 @@
 #include <boost/json/serialize.hpp>
 
 #include "actors/channels/settings.hpp"
+#include "actors/channels/warnings.hpp"
 #include "actors/notify/notifier.hpp"
 #include "actors/zones/time_zone.hpp"
 #include "actors/zones/wall_clock.hpp"
 #include "proto/vocabulary/text.hpp"
+#include "storage/store/cluster/cluster_store.hpp"
 #include "storage/store/cluster/settings_store.hpp"
 
 namespace statushive {
@@ -51,6 +53,9 @@ result<void> completion<channel_spec>::complete(const gateway_services& with, co
   auto all = changed_settings(type, *stored, channels::parsed_object(spec.settings.text),
                               address_policy(rules->allow_targets));
   if (!all) return all.failure();
+  const auto level = cluster_feature_level(with.control.view());
+  if (!level) return level.failure();
+  if (auto known = channels::check_level(type, *all, *level); !known) return known;
   if (before == nullptr) {
     generated.text = boost::json::serialize(generate_keys(type, *all, with.random));
   } else if (*all == *stored) {
@@ -69,6 +74,23 @@ void completion<channel_spec>::reveal(channel_spec& made) const {
   for (const auto& one : channels::parsed_object(generated.text))
     shown[one.key()] = one.value();
   made.settings.text = boost::json::serialize(shown);
+}
+
+void annotate(const gateway_services& with, channel_spec& shown) {
+  if (with.notifier == nullptr) return;
+  const auto& all_types = with.notifier->types();
+  const auto found = all_types.find(shown.type);
+  const auto settings = channels::open_settings(shown, with.key);
+  if (found == all_types.end()) {
+    shown.warnings = {"This node has no channel type " + shown.type +
+                      ", so it cannot send the messages. Give all nodes the same --channel-types."};
+  } else if (!settings) {
+    shown.warnings = {"The secret settings cannot be read: " + settings.failure().message()};
+  } else {
+    const auto& public_url = with.notifier->public_url();
+    shown.warnings = channels::warnings_about(
+        found->second, *settings, public_url.empty() ? shown.server_address : public_url);
+  }
 }
 
 result<void> completion<notification_rule_spec>::complete(const gateway_services& with,

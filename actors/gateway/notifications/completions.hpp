@@ -16,6 +16,9 @@ struct completion<channel_spec> {
   json_text generated;
 };
 
+/// Adds the warnings.
+void annotate(const gateway_services& with, channel_spec& shown);
+
 /// Adds the offsets of the time zone.
 template <>
 struct completion<notification_rule_spec> {

@@ -2,6 +2,7 @@
 
 #include "actors/channels/mail.hpp"
 #include "actors/gateway/notifications/completions.hpp"
+#include "actors/notify/envelope.hpp"
 #include "actors/notify/message_words.hpp"
 #include "actors/notify/notifier.hpp"
 #include "actors/notify/signed_link.hpp"
@@ -198,7 +199,13 @@ class control_notification_gateway final : public notification_gateway {
     const auto to = storage::owned_store<channel_spec>::find(state(), message.channel);
     if (!to) return to.failure();
     const auto spec = to->value_or(channel()).spec;
-    auto words = notify::words_of(message, spec.language, spec.time_zone);
+    const auto& all_types = services_.notifier->types();
+    const auto known = all_types.find(spec.type);
+    // Without the type, nobody can say that the public page may show the target.
+    const auto visible = known == all_types.end()
+                             ? notify::without_targets(message)
+                             : notify::visible_part(message, spec, known->second);
+    auto words = notify::words_of(visible, spec.language, spec.time_zone);
     auto type = notify::type_of(message);
     return shown_notification{std::move(message),     spec.name,
                               spec.language,          std::move(type),
@@ -214,11 +221,15 @@ class control_notification_gateway final : public notification_gateway {
     const auto about = alert_behind(state(), *message);
     if (!about) return about.failure();
     const auto now = services_.time.now();
-    if (!notify::asks_for_somebody(*message)) return linked_alert{*words, nothing_to_do, {}};
-    if (!*about) return linked_alert{*words, over, {}};
-    if (now >= message->created_at + notification_life) return linked_alert{*words, too_old, {}};
+    const auto as = [&](linked_alert::standing standing, std::string by = {}) {
+      return linked_alert{*words, standing, std::move(by), notify::dashboard_path_of(*message),
+                          std::string(notify::dashboard_label_of(*message, words->language))};
+    };
+    if (!notify::asks_for_somebody(*message)) return as(nothing_to_do);
+    if (!*about) return as(over);
+    if (now >= message->created_at + notification_life) return as(too_old);
     const bool is_seen = (*about)->acknowledged_at > now - acknowledgement_life;
-    return linked_alert{*words, is_seen ? acknowledged : open, (*about)->facts.acknowledged_by};
+    return as(is_seen ? acknowledged : open, (*about)->facts.acknowledged_by);
   }
 
   const gateway_services services_;

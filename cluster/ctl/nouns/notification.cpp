@@ -41,14 +41,17 @@ std::string render_channel_types(const json::object& answer) {
 
 std::string render_channel_type(const json::object& type) {
   table settings({{"SETTING"}, {"KIND"}, {"NEEDED"}, {"SECRET"}, {"DEFAULT"}, {"EXAMPLE"}});
+  std::string descriptions;
   for (const auto* one : objects_of(type, "settings")) {
     const auto choices = texts_of(*one, "choices");
     settings.add({text_of(*one, "name"),
                   choices.empty() ? text_of(*one, "kind") : joined(choices, "|"),
                   yes_or_no(*one, "required"), yes_or_no(*one, "secret"), text_of(*one, "default"),
                   text_of(*one, "example")});
+    if (const auto description = text_of(*one, "description"); !description.empty())
+      descriptions += '\n' + printable(text_of(*one, "name") + ": " + description);
   }
-  return settings.str();
+  return settings.str() + (descriptions.empty() ? "" : descriptions + '\n');
 }
 
 result<void> show_channel_types(context& with, const std::string& wanted) {

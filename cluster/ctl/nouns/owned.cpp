@@ -71,7 +71,8 @@ std::string render_list(const owned_noun& noun, const json::object& answer) {
 std::string render_details(const owned_noun& noun, const json::object& answer) {
   const auto& shown = object_of(answer, noun.words.one);
   std::vector<std::pair<std::string, std::string>> lines = {{"id", text_of(shown, "id")}};
-  for (const auto* about : named_fields(noun.fields))
+  constexpr std::string_view printed_apart[] = {"warnings"};
+  for (const auto* about : named_fields(noun.fields, printed_apart))
     lines.emplace_back(label_of(*about), shown_value(shown, *about));
   lines.emplace_back("created", text_of(shown, "created_at"));
   lines.emplace_back("updated", text_of(shown, "updated_at"));

@@ -52,6 +52,15 @@ const resource<channel_setting>& setting_resource() {
         .high = 8192,
         .meaning = {"A value of the right form.", "Une valeur de la bonne forme."}},
        [](json_writer& to, const channel_setting& from) { show_or_null(to, from.example); }},
+      {{.name = "description",
+        .is_nullable = true,
+        .high = 8192,
+        .meaning = {"What it is and where to get it.", "Ce que c'est et où le trouver."}},
+       [](json_writer& to, const channel_setting& from) { show_or_null(to, from.description); }},
+      {{.name = "advanced",
+        .type = boolean,
+        .meaning = {"Whether it is rarely needed.", "S'il est rarement nécessaire."}},
+       [](json_writer& to, const channel_setting& from) { to.value(from.is_advanced); }},
   };
   static constexpr resource<channel_setting> all(table);
   return all;
