@@ -1,3 +1,4 @@
+#include <boost/json/parse.hpp>
 #include <boost/test/unit_test.hpp>
 
 #include "notifying_cluster.hpp"
