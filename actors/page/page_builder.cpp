@@ -6,6 +6,7 @@
 #include "cluster/control/control_plane.hpp"
 #include "proto/model/shard.hpp"
 #include "storage/store/cluster/settings_store.hpp"
+#include "storage/store/monitors/late_outage_rows.hpp"
 #include "storage/store/monitors/transition_store.hpp"
 
 namespace statushive::actors {
@@ -79,7 +80,7 @@ result<built_page> page_builder::built_now(const status_page_id& id, const figur
 result<page_source::figures> page_builder::measured_now(const built_page& page,
                                                         const figures& earlier) const {
   const auto transitions = [this](monitor_number monitor, size_t limit) {
-    return transitions_of(parts_.control.view(), monitor, limit);
+    return state_history_of(parts_.control.view(), monitor, limit);
   };
   const auto history = [this](const monitor_id& monitor) { return parts_.heartbeats.of(monitor); };
   auto read = actors::measure(history, transitions, page.monitors, page.oldest, parts_.time.now(),

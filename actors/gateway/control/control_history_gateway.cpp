@@ -14,6 +14,7 @@
 #include "cluster/control/control_plane.hpp"
 #include "cluster/reading/heartbeat_readers.hpp"
 #include "storage/heartbeat/heartbeat_history.hpp"
+#include "storage/store/monitors/late_outage_rows.hpp"
 #include "storage/store/monitors/transition_store.hpp"
 
 namespace statushive {
@@ -131,7 +132,7 @@ result<monitor_series> points(const storage::table_reader& state, const heartbea
   const auto read = history.series(asked, step);
   if (!read) return read.failure();
   found.points.reserve(read->size());
-  const auto changes = transitions_of(state, asked.monitor, storage::transitions_per_monitor_max);
+  const auto changes = state_history_of(state, asked.monitor, storage::transitions_per_monitor_max);
   if (!changes) return changes.failure();
   for (const auto& one : *read) {
     const auto down = downtime_of(*changes, one.from, std::min(one.from + step, asked.now));
@@ -187,7 +188,7 @@ void control_history_gateway::statistics(const caller& who, const monitor_id& id
   if (!about) return answer(about.failure());
   const auto span = hours_of_window(window, about->oldest, about->now);
   const auto number = about->number;
-  const auto changes = transitions_of(services_.control.view(), number, few_transitions);
+  const auto changes = state_history_of(services_.control.view(), number, few_transitions);
   if (!changes) return answer(changes.failure());
   const bool is_whole = changes->size() < few_transitions || changes->back().at <= span.from;
   const auto& [is_here, history] = about->from;
@@ -196,7 +197,7 @@ void control_history_gateway::statistics(const caller& who, const monitor_id& id
   }
   read_later(reading_thread(services_, is_here), who.account, std::move(answer),
              [this, from = about->from, number, window, span]() -> result<window_statistics> {
-               const auto all = transitions_of(services_.control.view(), number,
+               const auto all = state_history_of(services_.control.view(), number,
                                                storage::transitions_per_monitor_max);
                if (!all) return all.failure();
                return measured_window(*from.history, number, window, span, *all);

@@ -4,6 +4,7 @@
 
 #include "actors/gateway/fleet/monitor_search.hpp"
 #include "proto/vocabulary/overloaded.hpp"
+#include "storage/store/monitors/late_outage_rows.hpp"
 #include "storage/store/monitors/monitor_store.hpp"
 #include "storage/store/monitors/transition_store.hpp"
 #include "storage/store/records/event_store.hpp"
@@ -28,10 +29,14 @@ monitor_id monitor_changed_by(const event& fact) {
 result<const state_spans*> cached_monitor::past(const storage::table_reader& state) const {
   if (past_) return &*past_;
   const auto& now = value_.standing;
-  // Before its first verdict nothing was known: most monitors need no read.
-  if (now.version <= 2)
-    return &past_.emplace(1, state_span{now.since, timestamp::max(), now.state, now.reason});
-  auto changes = transitions_of(state, value_.number, storage::transitions_per_monitor_max);
+  // Before its first verdict nothing was known: most monitors need no read of their transitions.
+  if (now.version <= 2) {
+    const auto late = late_outages_of(state, value_.number);
+    if (!late) return late.failure();
+    if (late->empty())
+      return &past_.emplace(1, state_span{now.since, timestamp::max(), now.state, now.reason});
+  }
+  auto changes = state_history_of(state, value_.number, storage::transitions_per_monitor_max);
   if (!changes) return changes.failure();
   std::erase_if(*changes, [&](const transition_record& one) { return one.version > now.version; });
   return &past_.emplace(spans_of(*changes));

@@ -4,6 +4,7 @@
 
 #include "actors/gateway/history/node_names.hpp"
 #include "storage/store/accounts/user_rows.hpp"
+#include "storage/store/monitors/late_outage_rows.hpp"
 #include "storage/store/monitors/monitor_store.hpp"
 #include "storage/store/monitors/transition_store.hpp"
 #include "storage/store/notifications/notification_rows.hpp"
@@ -57,7 +58,7 @@ result<void> add_transitions(const storage::table_reader& state, const incident&
     if (!subject) return subject.failure();
     if (!*subject) continue;
     const auto changes =
-        transitions_of(state, (*subject)->number, storage::transitions_per_monitor_max);
+        state_history_of(state, (*subject)->number, storage::transitions_per_monitor_max);
     if (!changes) return changes.failure();
     for (const auto& change : *changes) {
       if (is_during(of, change.at)) to.push_back(entry_of(**subject, change, *names));
