@@ -25,14 +25,6 @@ bool would_have_alerted(const audience& everyone, const channel& to, const monit
   return false;
 }
 
-/// Returns the id of the thread that the message begins.
-notification_id send_start(outbox& box, const channel& to, alert_facts facts) {
-  auto message = box.make(to, notification_kind::down, std::move(facts));
-  const auto thread = message.id;
-  send_or_gather(box, to, std::move(message));
-  return thread;
-}
-
 void supersede(outbox& box, const notification_id& id) {
   auto message = box.read(find_notification(box.context.rows, id));
   if (!message || message->state != notification_state::waiting) return;
@@ -42,14 +34,12 @@ void supersede(outbox& box, const notification_id& id) {
 
 /// Every channel's thread has a start, even one that is not sent, because storms count both ends.
 void alert_channel(outbox& box, const channel& to, const alert_facts& facts) {
-  const bool keeps_tickets = to.spec.manner.keeps_tickets;
-  if (to.spec.only_down && !keeps_tickets)
-    return pass_over_end(box, to, send_start(box, to, facts));
-  auto ongoing = facts;
-  ongoing.until.reset();
-  ongoing.is_late = false;
-  const auto thread = send_start(box, to, std::move(ongoing));
-  if (!keeps_tickets) supersede(box, thread);
+  auto start = box.make(to, notification_kind::down, facts);
+  start.facts.until.reset();
+  start.facts.is_late = false;
+  const auto thread = start.id;
+  send_or_gather(box, to, std::move(start));
+  if (!to.spec.manner.keeps_tickets) supersede(box, thread);
   auto end = box.make(to, notification_kind::up, facts);
   end.thread = thread;
   send_or_gather(box, to, std::move(end));

@@ -7,7 +7,7 @@
 namespace statushive::storage {
 
 /// Reports an outage that is already over to each channel that the rules would have alerted while
-/// it lasted. A channel gets one `up` with the start and the end, or one `down` with both if it
+/// it lasted. A channel gets one `up` with the start and the end, even if it otherwise
 /// wants no ends. A ticket system ignores an end alone, so it gets `down` and then `up`. Errors:
 /// those of reading the state.
 [[nodiscard]] result<void> alert_late_outage(const monitor& subject, const late_outage& outage,
