@@ -5,6 +5,6 @@ function(statushive_actor_library dir)
   target_precompile_headers(${target} REUSE_FROM actors_roles)
 endfunction()
 
-foreach(folder zones channels notify checks gateway roles wheel checker confirmation transition incident monitor shard events page system)
+foreach(folder zones channels notify checks gateway roles wheel checker outage confirmation transition incident monitor shard events page system)
   add_subdirectory(${folder})
 endforeach()

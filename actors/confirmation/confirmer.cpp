@@ -40,6 +40,12 @@ using confirmer_impl =
 /// An answer that is so late was read by a node that stood still.
 constexpr std::chrono::seconds answer_delay_max{1};
 
+/// Whether nothing came back, which is what a node sees when it is cut off.
+bool is_silence(failure_reason reason) {
+  return reason == failure_reason::connect_timeout || reason == failure_reason::host_unreachable ||
+         reason == failure_reason::packet_loss || sight::is_ours_by_default(reason);
+}
+
 struct confirmer_state {
   confirmer_state() = default;
   static inline const char* name = "confirmer";
@@ -96,6 +102,11 @@ void confirmer_state::confirm(confirm_failure& failure) {
                             std::move(votes), self->clock().now(), is_counted_on(), std::nullopt});
   environment.counters->confirmations_pending.store(rounds.size(), std::memory_order_relaxed);
   if (!is_alone) return advance(id);
+  // Such a failure could be committed later, when the node is back, so it must not be its own.
+  if (!rounds.at(id).was_counted_on && is_silence(rounds.at(id).failed.reason) &&
+      environment.others != nullptr && environment.others->members().size() > 1) {
+    return finish(id, failure_verdict::own_trouble);
+  }
   rounds.at(id).verdict =
       failure.confirmations > 0 ? failure_verdict::unconfirmed : failure_verdict::confirmed;
   look(id, testimony::none);
@@ -113,7 +124,7 @@ void confirmer_state::advance(uint64_t id) {
   }
   // One that is held this much later was renewed after the check had failed.
   const auto tells_at = round.begun + timing_of(timing_profile::standard).lease;
-  if (self->clock().now() >= tells_at) return on_lease(id);
+  if (!round.was_counted_on || self->clock().now() >= tells_at) return on_lease(id);
   self->scheduled_send(self, tells_at, lease_is_telling{id});
 }
 
@@ -148,6 +159,8 @@ void confirmer_state::look(uint64_t id, testimony of_others) {
 }
 
 testimony confirmer_state::worth_of_agreement(const open_round& round) const {
+  // Nodes that are cut off together may have lost the way to the target together, in any zone.
+  if (!is_counted_on()) return testimony::shared;
   const auto members = environment.others->members();
   const auto zone_of = [&](node_id node) {
     const auto found = std::ranges::find(members, node, &cluster::placement_node::id);

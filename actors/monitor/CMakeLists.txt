@@ -3,4 +3,4 @@ statushive_actor_library(
   HEADERS check_schedule.hpp failure_evidence.hpp monitor.hpp slot_attempts.hpp transition_tracker.hpp
   SOURCES check_schedule.cpp failure_evidence.cpp monitor.cpp monitor_checks.cpp slot_attempts.cpp transition_tracker.cpp
   PUBLIC actors_roles proto_model
-  PRIVATE storage_heartbeat PkgConfig::xxhash)
+  PRIVATE actors_outage storage_heartbeat PkgConfig::xxhash)

@@ -22,6 +22,7 @@ void monitor_actor_state::init(const monitor& subject, std::optional<timestamp> 
   set_spec(subject.spec);
   schedule.emplace(slot_grid(id, spec.interval), last_slot);
   transitions.emplace(subject.standing);
+  if (subject.standing.state == monitor_state::down) last_evidence = outage_evidence::failure;
   report_state();
   if (!spec.active) return;
   const auto at = now();
@@ -46,9 +47,17 @@ void monitor_actor_state::record(heartbeat beat, timestamp at, std::vector<heart
   report_forbidden(beat.reason == failure_reason::blocked_address);
   storage::cut_to_recordable(beat);
   if (beat.timings) beat.timings = timings.of(*beat.timings, beat.response_time);
+  note_evidence(beat);
   const auto verdict = transitions->decide(beat, at, std::move(witnesses), spec.recover_after);
   self->send(place.shard, record_heartbeat{std::move(beat), verdict.token});
   if (verdict.withdraw_proposal) withdraw();
+}
+
+void monitor_actor_state::note_evidence(const heartbeat& beat) {
+  const auto evidence = evidence_of(beat);
+  if (evidence == outage_evidence::none || std::exchange(last_evidence, evidence) == evidence)
+    return;
+  if (environment->on_other_evidence) environment->on_other_evidence(id, beat.slot);
 }
 
 void monitor_actor_state::count(const heartbeat& beat) const {

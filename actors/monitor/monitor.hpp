@@ -25,6 +25,8 @@ struct monitor_environment {
   confirmer_actor confirmer;
   /// Must only hand over; may be null.
   std::function<void(const monitor_id&, const server_certificate&)> on_ending_certificate = {};
+  /// As outage_reconciler::note. Must only hand over; may be null.
+  std::function<void(const monitor_id&, timestamp slot)> on_other_evidence = {};
 };
 
 /// Where one monitor runs.
@@ -50,7 +52,7 @@ enum class first_check : uint8_t {
 /// Others are asked before a failure counts. If they all reach the target, what they see counts; if
 /// one does and another does not, it is degraded. If they cannot say, or there are none, the target
 /// is checked again within seconds, and down after another failure. Where this node cannot see or
-/// may be cut off, there is no data.
+/// may be cut off, there is no data; a wrong answer of the target is then kept (kept_failure.hpp).
 [[nodiscard]] monitor_actor spawn_monitor(caf::actor_system& system,
                                           std::shared_ptr<const monitor_environment> environment,
                                           monitor_place place, const monitor& subject,

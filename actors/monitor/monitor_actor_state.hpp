@@ -12,6 +12,7 @@
 #include "actors/monitor/monitor.hpp"
 #include "actors/monitor/slot_attempts.hpp"
 #include "actors/monitor/transition_tracker.hpp"
+#include "actors/outage/kept_failure.hpp"
 
 namespace statushive::actors {
 
@@ -71,6 +72,7 @@ struct monitor_actor_state {
   /// lateness.
   std::chrono::milliseconds unasked_for{};
   steady_timings timings;
+  outage_evidence last_evidence = outage_evidence::success;  ///< Of those that were recorded.
   bool will_propose_again = false;
   std::optional<monitor_state> reported_state;  ///< As which the node's gauge has this monitor.
   bool is_forbidden = false;  ///< The address, as the latest check found; counted by a gauge, too.
@@ -111,11 +113,14 @@ struct monitor_actor_state {
   void conclude(const slot_check& ended, heartbeat beat, moment at);
   [[nodiscard]] bool is_to_confirm(bool is_news, moment at) const;
   void repeat(const slot_check& ended, moment at);
+  /// False where another look is not needed: the failure is no news, or was seen twice.
+  [[nodiscard]] bool looks_again(moment at);
   /// What follows when a check or its confirmation has ended.
   void go_on(moment at);
   void confirm(heartbeat beat);
   [[nodiscard]] bool is_next_slot_far() const;
   void record(heartbeat beat, timestamp at, std::vector<heartbeat> witnesses = {});
+  void note_evidence(const heartbeat& beat);
   void count(const heartbeat& beat) const;
   /// Brings the node's gauge of states up to the committed one.
   void report_state();

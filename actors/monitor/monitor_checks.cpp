@@ -198,8 +198,7 @@ void monitor_actor_state::on_completed(const check_completed& done) {
     return;
   }
   const auto at = now();
-  if (outcome.certificate && environment->on_ending_certificate &&
-      warnings_due(*outcome.certificate, at.wall) > 0) {
+  if (outcome.certificate && environment->on_ending_certificate) {
     environment->on_ending_certificate(id, *outcome.certificate);
   }
   heartbeat beat;
@@ -290,6 +289,13 @@ bool monitor_actor_state::is_next_slot_far() const {
   return spec.interval > next_slot_wait_max;
 }
 
+bool monitor_actor_state::looks_again(moment at) {
+  if (!transitions->is_news(check_result::down) || !attempts.doubt()) return false;
+  repeat(check, at);
+  check.is_doubted = true;
+  return true;
+}
+
 void monitor_actor_state::on_judged(failure_judged& judged) {
   if (!failure || judged.token != confirmation_token) return;
   const auto at = now();
@@ -305,14 +311,17 @@ void monitor_actor_state::on_judged(failure_judged& judged) {
       beat = seen_elsewhere(std::move(beat), witnesses, judged.reached_from);
       break;
     case failure_verdict::unconfirmed:
-      if (!transitions->is_news(beat.result) || !attempts.doubt()) break;
-      repeat(check, at);
-      check.is_doubted = true;
-      return go_on(at);
+      if (looks_again(at)) return go_on(at);
+      break;
     case failure_verdict::own_trouble:
       if (!is_late && is_next_slot_far() && attempts.spoil()) {
         repeat(check, at);
         return go_on(at);
+      }
+      if (!is_late && is_targets_answer(beat.reason)) {
+        if (last_evidence != outage_evidence::kept_failure && looks_again(at)) return go_on(at);
+        beat = as_kept_failure(std::move(beat));
+        break;
       }
       beat.result = check_result::no_data;
       beat.message = "this node may be the one that does not see: " + beat.message;

@@ -33,7 +33,7 @@ void actor_node::start(const page_environment& pages, const node_neighbours& oth
   witness_ = spawn_witness(system_, checker_, *ports_.counters);
   auto monitors = std::make_shared<monitor_environment>(
       monitor_environment{options_.self, ports_.wall, ports_.counters, ports_.journal, checker_,
-                          proposer_, confirmer_, ports_.on_ending_certificate});
+                          proposer_, confirmer_, ports_.on_ending_certificate, ports_.on_other_evidence});
   auto shards = std::make_shared<shard_environment>(
       shard_environment{ports_.journal, ports_.counters, wheels_, std::move(monitors)});
   supervisor_environment environment;

@@ -36,6 +36,7 @@ struct node_ports {
   std::function<void(const settings&)> on_settings;
   std::function<void(const error&)> on_failure;
   std::function<void(const monitor_id&, const server_certificate&)> on_ending_certificate = {};
+  std::function<void(const monitor_id&, timestamp slot)> on_other_evidence = {};
 };
 
 /// What a node has of the others, if it is not alone. Everything outlives the actors.
