@@ -1,6 +1,6 @@
 statushive_library(
   actors/checks
-  HEADERS check_engine.hpp check_options.hpp push/push_verdict.hpp
+  HEADERS check_engine.hpp check_options.hpp push/push_reception.hpp push/push_verdict.hpp
   SOURCES check_engine.cpp
           check_loop.cpp
           check_options.cpp
@@ -17,7 +17,7 @@ statushive_library(
           transfer.cpp
           transfer_set.cpp
           push/cron.cpp
-          push/push_verdict.cpp
+          push/push_reception.cpp push/push_verdict.cpp
           stream/connection.cpp
           stream/dialogue.cpp
           types/dns.cpp

@@ -6,10 +6,12 @@
 #include <optional>
 #include <string_view>
 #include <thread>
+#include <tuple>
 #include <utility>
 
 #include "actors/confirmation/peer_witnesses.hpp"
 #include "actors/events/event_hub.hpp"
+#include "actors/outage/outage_reconciler.hpp"
 #include "actors/page/page_builder.hpp"
 #include "actors/system/actor_node.hpp"
 #include "actors/system/node_runner.hpp"
@@ -74,6 +76,7 @@ class monitoring::implementation {
   implementation(options settings, const clock& wall, random_source& random)
       : settings_(std::move(settings)),
         wall_(wall),
+        random_(random),
         config_(workers_of(settings_)),
         system_(config_),
         node_(std::in_place, system_, node_options_of(settings_), ports(wall, random)),
@@ -99,7 +102,10 @@ class monitoring::implementation {
         };
   }
   void run(const parts& connected) {
-    runner_.connect({connected.engine, connected.control, connected.key, wall_, check_sink()});
+    const auto* own_lease = connected.others ? &connected.others->lease : nullptr;
+    runner_.connect(
+        {connected.engine, connected.control, connected.key, wall_, check_sink(), own_lease});
+    reconcile_outages(connected, own_lease);
     journal_.connect(connected.database, connected.journal);
     log_.connect(connected.control);
     loader_.connect(connected.control, wall_);
@@ -126,6 +132,7 @@ class monitoring::implementation {
     if (witnesses_) witnesses_->serve_with(witness_actor());
     node_->stop();
     runner_.stop();
+    if (reconciling_) reconciling_->stop();
     loader_.stop();
     if (builder_) builder_->stop();
     system_.await_all_actors_done();
@@ -147,6 +154,9 @@ class monitoring::implementation {
     return true;
   }
   const node_counters& counters() const { return counters_; }
+  void show_outages(figure_list& out) const {
+    if (has_reconciler_) reconciler_->show(out);
+  }
   const options& bounds() const { return settings_; }
 
  private:
@@ -167,6 +177,20 @@ class monitoring::implementation {
     std::optional<state_loader> loader_;
   };
 
+  void reconcile_outages(const parts& connected, const cluster::owner_lease* lease) {
+    const auto tails = [database = &connected.database](shard_number shard) {
+      return database->copies().tails(shard);
+    };
+    const auto write = [journal = &connected.journal](storage::journal_entry entry) {
+      std::ignore = journal->submit(std::move(entry), storage::journal_writer::urgency::routine,
+                                    [](const storage::journal_position&, bool) {});
+    };
+    reconciler_.emplace(outage_reconciler::parts{settings_.self, connected.control,
+                                                 connected.database.history(), tails, write, lease,
+                                                 wall_, random_});
+    has_reconciler_ = true;
+    reconciling_.emplace("outages", [this] { return worker::duration(reconciler_->turn()); });
+  }
   static node_options node_options_of(const options& settings) {
     node_options node;
     node.self = settings.self;
@@ -179,6 +203,9 @@ class monitoring::implementation {
   node_ports ports(const clock& wall, random_source& random) {
     node_ports all{&runner_, &journal_, &log_, &loader_, &wall, &random, &counters_, {}, {}};
     all.on_ending_certificate = settings_.on_ending_certificate;
+    all.on_other_evidence = [this](const monitor_id& id, timestamp slot) {
+      reconciler_->note(id, slot);
+    };
     all.on_settings = [this](const settings& changed) {
       runner_.set_policy(changed);
       if (settings_.on_settings) settings_.on_settings(changed);
@@ -191,11 +218,15 @@ class monitoring::implementation {
 
   options settings_;
   const clock& wall_;
+  random_source& random_;
   node_counters counters_;
   node_runner runner_;
   database_journal journal_;
   control_log log_;
   late_loader loader_;
+  std::optional<outage_reconciler> reconciler_;
+  std::atomic<bool> has_reconciler_{false};  ///< For threads that may come before run().
+  std::optional<worker> reconciling_;
   std::optional<page_builder> builder_;
   std::optional<peer_witnesses> witnesses_;
   cluster::questions* peers_ = nullptr;
@@ -243,6 +274,7 @@ bool monitoring::has_turned() {
 
 void monitoring::show(figure_list& out) const {
   counters().show(out);
+  implementation_->show_outages(out);
   const auto& bounds = implementation_->bounds();
   out.add("statushive_queue_items_max", {}, bounds.checks_in_flight_max, {{"queue", "checks"}});
   out.add("statushive_queue_items_max", {}, bounds.transitions_open_max,

@@ -57,7 +57,7 @@ class monitoring {
     /// The replicated state cannot be read: the node must end. On an actor's thread: must only hand
     /// over.
     std::function<void(const error&)> on_failure;
-    /// A check found warnings_due; likewise.
+    /// A check saw a certificate, whether or not it ends soon; likewise.
     std::function<void(const monitor_id&, const server_certificate&)> on_ending_certificate = {};
     std::vector<std::string> reference_targets = {};  ///< Valid URLs, as sight.hpp takes them.
   };

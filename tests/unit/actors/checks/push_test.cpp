@@ -31,13 +31,23 @@ struct hourly_job {
     subject.spec.period = 1h;
     subject.standing.state = monitor_state::up;
     heard.ended_at = noon;
+    reception.note(noon - 10s, true);
   }
   [[nodiscard]] failure_reason after(std::chrono::seconds wait) const {
-    return checks::judge_pushes(subject, heard, noon + wait, running_since).reason;
+    return checks::judge_pushes(subject, heard, noon + wait, reception).reason;
+  }
+  /// The cluster accepts pushes from the last note on, but for this time after noon.
+  void refuse_pushes(std::chrono::seconds from, std::chrono::seconds to) {
+    for (; noted < from; noted += 1s)
+      reception.note(noon + noted, true);
+    reception.note(noon + from, false);
+    noted = to;
+    reception.note(noon + to, true);
   }
 
   const timestamp noon = utc("2026-06-01T12:00Z");
-  timestamp running_since;
+  checks::push_reception reception;
+  std::chrono::seconds noted{-9};
   monitor subject;
   push_state heard;
 };
@@ -90,9 +100,63 @@ BOOST_FIXTURE_TEST_CASE(a_push_is_late_after_period_and_grace, hourly_job) {
 }
 
 BOOST_FIXTURE_TEST_CASE(a_node_that_has_just_started_gives_the_job_its_grace, hourly_job) {
-  running_since = noon + 5h;
+  reception = {};
+  reception.note(noon + 5h, true);
   BOOST_TEST(after(5h + 1min) == failure_reason::push_awaited);
   BOOST_TEST(after(5h + 2min) == failure_reason::push_late);
+}
+
+BOOST_FIXTURE_TEST_CASE(there_is_no_data_while_the_cluster_cannot_accept_pushes, hourly_job) {
+  reception.note(noon + 1min, false);
+  BOOST_TEST(after(2min) == failure_reason::push_awaited);
+  BOOST_TEST(after(5h) == failure_reason::push_awaited);
+  // What the job has already said still counts.
+  subject.standing.state = monitor_state::down;
+  BOOST_TEST(after(2min) == failure_reason::none);
+  heard.end.kind = push_kind::failure;
+  BOOST_TEST(after(2min) == failure_reason::push_failed);
+}
+
+BOOST_FIXTURE_TEST_CASE(the_whole_grace_starts_again_after_pushes_were_refused, hourly_job) {
+  subject.spec.grace = 30min;
+  refuse_pushes(59min, 2h);
+  BOOST_TEST(after(2h + 30min + 30s) == failure_reason::push_awaited);
+  BOOST_TEST(after(2h + 30min + 31s) == failure_reason::push_late);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_job_with_a_short_grace_gets_to_its_next_run, hourly_job) {
+  subject.spec.period = 5s;
+  subject.spec.grace = 1s;
+  refuse_pushes(8s, 40s);  // The node notices it two seconds after the deadline.
+  BOOST_TEST(after(46s) == failure_reason::push_awaited);
+  BOOST_TEST(after(47s) == failure_reason::push_late);
+}
+
+BOOST_FIXTURE_TEST_CASE(refused_pushes_at_other_times_excuse_nothing, hourly_job) {
+  refuse_pushes(10min, 59min);
+  BOOST_TEST(after(61min + 1s) == failure_reason::push_late);
+  refuse_pushes(70min, 80min);
+  BOOST_TEST(after(80min + 1s) == failure_reason::push_late);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_gap_now_and_then_does_not_put_off_the_alert_for_ever, hourly_job) {
+  subject.spec.grace = 30min;
+  for (auto at = 60min; at < 5h; at += 20min)
+    refuse_pushes(at, at + 5s);
+  BOOST_TEST(after(110min) == failure_reason::push_awaited);
+  BOOST_TEST(after(111min) == failure_reason::push_late);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_node_that_stood_still_could_not_accept_pushes, hourly_job) {
+  reception.note(noon + 3h, true);
+  BOOST_TEST(after(3h + 1min) == failure_reason::push_awaited);
+  BOOST_TEST(after(3h + 2min) == failure_reason::push_late);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_clock_that_was_ahead_excuses_nothing_once_it_is_right, hourly_job) {
+  reception.note(noon + 48h, true);
+  reception.note(noon + 1min, true);
+  BOOST_TEST(after(62min) == failure_reason::push_late);
 }
 
 BOOST_FIXTURE_TEST_CASE(a_resumed_monitor_begins_anew, hourly_job) {
