@@ -307,6 +307,9 @@ const figure_rows<consensus_status> consensus_status::figures = {
      "Times at which old log entries were dropped."},
     {&consensus_status::elections_total, "statushive_consensus_elections_total",
      "Elections in which this node stood."},
+    {&consensus_status::rollbacks_total, "statushive_consensus_rollbacks_total",
+     "Times at which this node, as the leader, found that a member had lost log entries that it "
+     "had confirmed, as after a restore from an old snapshot."},
     {&consensus_status::snapshots_sent_total, "statushive_consensus_snapshots_total",
      "Copies of the whole state sent to nodes that were too far behind, or received.", "direction",
      "out"},

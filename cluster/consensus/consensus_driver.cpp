@@ -16,6 +16,7 @@ namespace {
 
 using storage::entry_kind;
 using storage::recovered_log;
+using activity = consensus_status::activity;
 
 constexpr size_t entry_bytes_limit = consensus_message_bytes_max - 4096;
 
@@ -145,6 +146,7 @@ result<std::unique_ptr<consensus_driver>> consensus_driver::start(const consensu
   machine.reset(core.applied().index);
   driver->publish_status();
   if (auto applied = driver->apply_committed(); !applied) return applied.failure();
+  driver->begin_step(activity::idle);
   return driver;
 }
 
@@ -214,7 +216,10 @@ result<void> consensus_driver::receive(node_id from, topic about, std::string_vi
                                        steady_time now) {
   if (closed_) return *closed_;
   parts_->core.set_time(now);
-  return settled(take(from, about, message));
+  begin_step(activity::logging);
+  auto taken = settled(take(from, about, message));
+  begin_step(activity::idle);
+  return taken;
 }
 
 result<void> consensus_driver::take(node_id from, topic about, std::string_view message) {
@@ -255,14 +260,22 @@ void consensus_driver::begin_anew() {
 result<void> consensus_driver::run(steady_time now) {
   if (closed_) return *closed_;
   parts_->core.set_time(now);
+  begin_step(activity::logging);
   auto worked = settled(work());
   publish_status();
+  begin_step(activity::idle);
   return worked;
+}
+
+void consensus_driver::begin_step(activity what) {
+  ++steps_;
+  doing_ = what;
 }
 
 result<void> consensus_driver::work() {
   auto& [core, members, sender, receiver, reads, waiters] = *parts_;
   if (auto done = core.do_what_is_due(); !done) return done;
+  if (auto ended = core.end_term_after_rollback(); !ended) return ended;
   expire();
   work_on_reads();
   if (auto submitted = submit_queued(); !submitted) return submitted;
@@ -343,6 +356,7 @@ result<void> consensus_driver::submit(std::vector<proposal> batch) {
     // Known before the step, which may fail behind the write.
     pending_.add(++index, term, std::move(waiting.done), waiting.command.size(), waiting.deadline);
   }
+  begin_step(activity::logging);
   if (auto appended = core.append(entries); !appended) return appended;
   return apply_committed();
 }
@@ -364,6 +378,7 @@ result<void> consensus_driver::confirm_term() {
 result<void> consensus_driver::apply_committed() {
   auto& core = parts_->core;
   while (core.has_unapplied()) {
+    begin_step(activity::applying);
     auto batch = core.apply(machine_);
     if (!batch) return batch.failure();
     std::vector<settled_proposal> settled;
@@ -375,6 +390,7 @@ result<void> consensus_driver::apply_committed() {
     // What is applied is answered whatever comes of the configuration.
     answer(settled);
     answer(parts_->waiters.take_applied(core.applied().index), {});
+    begin_step(activity::logging);
     if (!batch->has_configuration) continue;
     if (auto adopted = core.adopt_configuration(); !adopted) return adopted;
   }
@@ -463,6 +479,8 @@ consensus_status consensus_driver::status() const {
   auto status = status_;
   status.queued_proposals = proposal_budget_.count();
   status.refused_total = proposal_budget_.refused() + barrier_budget_.refused();
+  status.doing = doing_;
+  status.steps = steps_;
   return status;
 }
 
@@ -488,6 +506,9 @@ void consensus_driver::publish_status() {
   status.snapshots_sent_total = sender.sent_total();
   status.snapshots_installed_total = receiver.installed_total();
   status.elections_total = core.counters().elections;
+  status.leader_commit_index = core.leader_commit_index();
+  status.rollbacks_total = core.counters().rollbacks;
+  status.rolled_back = core.counters().rolled_back;
   for (const auto& server : engine.members()) {
     const node_id id(server.id);
     const auto role = server.role == RAFT_VOTER ? voting::voter : voting::learner;

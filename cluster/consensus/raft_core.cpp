@@ -151,6 +151,8 @@ result<void> raft_core::step(raft_event& event) {
   if (is_new_term || engine_.role() != role) {
     followed_.clear();
     told_commit_.clear();
+    denials_.clear();
+    has_tried_successor_ = false;
   }
   return persist(event.type);
 }

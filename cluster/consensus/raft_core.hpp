@@ -87,6 +87,12 @@ class raft_core {
   void announce_commit();
   /// Has the successor stand for election once it has the whole log; again, if that got lost.
   void urge_successor();
+  /// Ends this leader's term if a member has lost entries that it had confirmed, as one does whose
+  /// disk was restored from a snapshot. Within a term the library never lowers what it believes a
+  /// member has (libraft 0.22.1, src/progress.c); the next leader asks every member again.
+  [[nodiscard]] result<void> end_term_after_rollback();
+  /// The highest commit index that a leader has sent.
+  [[nodiscard]] uint64_t leader_commit_index() const { return leader_commit_index_; }
   /// Followers that need entries which are gone. Empty afterwards.
   [[nodiscard]] std::set<node_id> take_stranded() { return std::exchange(stranded_, {}); }
   /// Entries behind this index are kept for a follower that is about to get the state of it.
@@ -106,6 +112,8 @@ class raft_core {
     uint64_t compactions = 0;
     uint64_t elections = 0;
     uint64_t refused_messages = 0;  ///< That no sound node sends.
+    uint64_t rollbacks = 0;
+    node_id rolled_back;  ///< The member of the latest one.
   };
   [[nodiscard]] const statistics& counters() const { return counters_; }
 
@@ -141,6 +149,7 @@ class raft_core {
   result<void> take(node_id /*from*/, const Other& /*message*/) {
     return {};
   }
+  void note_denial(node_id from, const append_result& message, uint64_t match);
   result<void> tell(raft_message& message, node_id from);
   /// The latest configuration is committed, whatever the library knows.
   result<void> settle_configuration();
@@ -168,6 +177,14 @@ class raft_core {
   std::map<node_id, steady_time> followed_;
   /// Up to where each knows that the log is committed. Of the same term.
   std::map<node_id, uint64_t> told_commit_;
+  /// Members that reject what they had confirmed. Of the same term.
+  struct denial {
+    steady_time since;
+    bool is_rollback = false;  ///< It lasts, so it was no late message.
+  };
+  std::map<node_id, denial> denials_;
+  bool has_tried_successor_ = false;  ///< In this term, because of a rollback.
+  uint64_t leader_commit_index_ = 0;
   size_t entry_bytes_ = 256;  ///< Lately, on average.
   statistics counters_;
 };

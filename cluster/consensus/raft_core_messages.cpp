@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <cassert>
+#include <utility>
 
 #include "cluster/consensus/raft_core.hpp"
 
@@ -211,6 +212,7 @@ result<void> raft_core::take(node_id from, append_entries message) {
     return {};
   }
   leader_heard_ = now_;
+  leader_commit_index_ = std::max(leader_commit_index_, message.commit_index);
   // The library takes a configuration for the first of the new entries, so it must be that.
   const auto& entries = message.entries;
   size_t begin = 0;
@@ -261,9 +263,41 @@ result<void> raft_core::take_piece(node_id from, append_entries& message, size_t
   return engine_.open_configuration() == 1 ? settle_configuration() : result<void>();
 }
 
+void raft_core::note_denial(node_id from, const append_result& message, uint64_t match) {
+  if (message.rejected == 0 && message.last_index >= match) denials_.erase(from);
+  if (message.rejected == 0 || message.rejected > match) return;
+  auto& known = denials_.try_emplace(from, denial{now_}).first->second;
+  if (known.is_rollback || now_ - known.since < options_.election_timeout / 2) return;
+  known.is_rollback = true;
+  ++counters_.rollbacks;
+  counters_.rolled_back = from;
+}
+
+result<void> raft_core::end_term_after_rollback() {
+  const auto lost =
+      std::ranges::find_if(denials_, [](const auto& one) { return one.second.is_rollback; });
+  if (lost == denials_.end() || !can_append()) return {};
+  node_id successor;
+  for (const auto& server : engine_.members()) {
+    const node_id id(server.id);
+    const bool is_fit = server.role == RAFT_VOTER && id != options_.self &&
+                        !denials_.contains(id) && has_heard(id, options_.election_timeout);
+    if (is_fit && (successor.is_none() || engine_.match_index(id) > engine_.match_index(successor)))
+      successor = id;
+  }
+  if (!successor.is_none() && !std::exchange(has_tried_successor_, true)) {
+    const auto begun = give_way(successor);
+    return begun ? result<void>() : result<void>(begun.failure());
+  }
+  // Nobody takes over. A leader that hears of a later term steps down, and an election follows.
+  return take(lost->first, append_result{engine_.term() + 1, 0, 0});
+}
+
 result<void> raft_core::take(node_id from, const append_result& message) {
+  const auto match = engine_.match_index(from).value_or(0);
   if (engine_.role() == consensus_role::leader && message.term == engine_.term()) {
     followed_[from] = now_;
+    note_denial(from, message, match);
   }
   raft_message told{};
   told.type = RAFT_APPEND_ENTRIES_RESULT;
@@ -274,8 +308,7 @@ result<void> raft_core::take(node_id from, const append_result& message) {
   result.last_log_index = message.last_index;
   result.features = capacity_feature;
   result.capacity = capacity;
-  // The library is lost when somebody takes back what it had confirmed.
-  const auto match = engine_.match_index(from).value_or(0);
+  // The library is lost when somebody takes back what it had confirmed: see note_denial.
   if (message.rejected != 0 && message.rejected <= match) {
     result.rejected = 0;
     result.last_log_index = match;
