@@ -22,6 +22,11 @@ bool is_followed(const storage::epoch_tails& ours, epoch e) {
   return static_cast<size_t>(later) < storage::epochs_followed_max;
 }
 
+uint64_t last_seq_in(const storage::epoch_tails& tails, epoch e) {
+  const auto found = tails.find(e);
+  return found == tails.end() ? 0 : found->second;
+}
+
 }  // namespace
 
 void journal_replication::received(node_id from, std::string bytes, std::shared_ptr<void> credit,
@@ -67,6 +72,11 @@ void journal_replication::take_tails(node_id from, const tails_record& record, s
   auto& peer = peers_.at(from);
   auto& known = of.feeds.try_emplace(from, now).first->second;
   counters_.entries_resent += known.told(record.tails);
+  if (of.row && of.row->owner == from) {
+    // An owner sends only what is on its disk, so it has less only if that disk went back in time.
+    const auto here = last_seq_in(store_.tails(record.shard), of.row->epoch);
+    of.owner_lacks = here > last_seq_in(record.tails, of.row->epoch) ? here : 0;
+  }
   if (record.wants_answer) peer.tails_due.try_emplace(record.shard, false);
   // Older epochs than those that are followed come with the days alone.
   const bool is_new = record.tails.empty() && of.ready.size() > storage::epochs_followed_max;
@@ -87,7 +97,10 @@ void journal_replication::take_ack(node_id from, const ack_record& record) {
   const auto before = known->second.acked_seq(record.last.epoch);
   if (!known->second.acked(record.last.epoch, record.last.seq)) return;
   counters_.entries_acked += record.last.seq - before;
-  note_durable(shard->second);
+  auto& of = shard->second;
+  if (of.row && of.row->owner == from && known->second.acked_seq(of.row->epoch) >= of.owner_lacks)
+    of.owner_lacks = 0;
+  note_durable(of);
 }
 
 void journal_replication::take_pause(node_id from, const pause_record& record) {
@@ -143,10 +156,10 @@ void journal_replication::put_off(node_id other, shard_number number, shard_stat
   peers_.at(other).pauses_due.insert(number);
 }
 
-/// Entries come from the owner, and to the owner those of epochs before its own.
+/// Entries come from the owner, and to the owner those of earlier epochs and those that it lost.
 bool journal_replication::may_take(const shard_state& of, node_id from, epoch e) const {
   if (!of.row) return false;
-  if (of.row->owner == self_) return e < of.row->epoch;
+  if (of.row->owner == self_) return e <= of.row->epoch;
   return of.row->owner == from && e <= of.row->epoch;
 }
 
@@ -165,10 +178,12 @@ bool journal_replication::take_entries(node_id from, letter& open, const entries
     return true;
   }
   const auto here = store_.tails(first.shard);
-  if (of.own.contains(first.epoch) || !is_followed(here, first.epoch)) {
+  const auto last_seq = first.seq + record.entries.size() - 1;
+  const bool are_own = of.own.contains(first.epoch) && last_seq <= last_seq_in(here, first.epoch);
+  if (are_own || !is_followed(here, first.epoch)) {
     // Whoever sent them need not do it again: what is missing here comes with the days.
     counters_.entries_refused += count;
-    acknowledge(from, {first.shard, first.epoch, first.seq + record.entries.size() - 1});
+    acknowledge(from, {first.shard, first.epoch, last_seq});
     return true;
   }
   of.givers[first.epoch] = from;
@@ -207,7 +222,11 @@ bool journal_replication::write_entries(node_id from, letter& open, const entrie
       return true;
     }
     const auto size = beats->size();
-    if (!host_.write({at, *std::move(beats)})) return false;
+    // This node may be writing to its own epoch, so the journal has to give the number.
+    const bool is_regained = of.own.contains(at.epoch);
+    const storage::journal_position place{at.shard, at.epoch, is_regained ? 0 : at.seq};
+    if (!host_.write({place, *std::move(beats)})) return false;
+    if (is_regained) ++counters_.entries_regained;
     last = at.seq;
     ++of.in_flight;
     heartbeats_in_flight_ += size;

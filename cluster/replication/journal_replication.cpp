@@ -39,6 +39,7 @@ void journal_replication::assign(const shard& row, steady_time now) {
     // What was sent before may have been refused by who knew another owner.
     of.feeds.clear();
     of.durable.reset();
+    of.owner_lacks = 0;
   }
   for (const auto partner : partners_of(of))
     of.feeds.try_emplace(partner, now);
@@ -66,7 +67,30 @@ epoch journal_replication::fed_to(const shard_state& of, node_id peer) const {
   if (!of.row) return {};
   const auto current = of.row->epoch;
   if (of.row->owner == self_) return contains(of.row->replicas, peer) ? current : epoch();
-  return peer == of.row->owner ? epoch(current.value() - 1) : epoch();
+  if (peer != of.row->owner) return {};
+  return of.owner_lacks > 0 ? current : epoch(current.value() - 1);
+}
+
+journal_replication::own_recovery journal_replication::recovery() const {
+  own_recovery found;
+  for (const auto& [number, of] : shards_) {
+    if (!of.row || of.row->owner != self_) continue;
+    const auto here = store_.tails(number);
+    const auto written = here.find(of.row->epoch);
+    bool is_unanswered = false;
+    uint64_t theirs = 0;
+    for (const auto partner : partners_of(of)) {
+      const auto known = of.feeds.find(partner);
+      if (known == of.feeds.end() || !known->second.is_known()) {
+        is_unanswered = true;
+      } else {
+        theirs = std::max(theirs, known->second.acked_seq(of.row->epoch));
+      }
+    }
+    if (is_unanswered) ++found.unanswered;
+    if (theirs > (written == here.end() ? 0 : written->second)) ++found.lacking;
+  }
+  return found;
 }
 
 void journal_replication::peer_up(node_id peer, steady_time now) {
@@ -380,6 +404,9 @@ const figure_rows<journal_replication::statistics> journal_replication::statisti
      "fenced"},
     {&statistics::entries_refused, "statushive_replication_received_entries_total", "", "outcome",
      "refused"},
+    {&statistics::entries_regained, "statushive_replication_regained_entries_total",
+     "Journal entries that this node had written and lost, as after a restore from an old "
+     "snapshot, and that other nodes gave back."},
     {&statistics::gaps, "statushive_replication_gaps_total",
      "Times at which another node lacked entries that this one has no more, so that whole days are "
      "copied."},

@@ -1,6 +1,7 @@
 #include "cluster/replication/replicator.hpp"
 
 #include <algorithm>
+#include <future>
 #include <map>
 #include <mutex>
 #include <set>
@@ -90,6 +91,16 @@ class replicator::shell final : public peer_watcher, replication_host, copying_h
         journal.assign(row, now);
       }
     });
+  }
+
+  std::optional<journal_replication::own_recovery> recovery() {
+    const auto asked = std::make_shared<std::promise<journal_replication::own_recovery>>();
+    auto answer = asked->get_future();
+    in_journal([asked](const journal_replication& journal, steady_time /*now*/) {
+      asked->set_value(journal.recovery());
+    });
+    if (answer.wait_for(std::chrono::seconds(1)) != std::future_status::ready) return {};
+    return answer.get();
   }
 
   statistics counters() const {
@@ -232,6 +243,10 @@ void replicator::start(storage::journal_writer& writer) {
 
 void replicator::assign(std::vector<shard> rows) {
   shell_->assign(std::move(rows));
+}
+
+std::optional<journal_replication::own_recovery> replicator::recovery() {
+  return shell_->recovery();
 }
 
 void replicator::stop() {
