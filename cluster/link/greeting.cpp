@@ -31,6 +31,9 @@ std::string encode(const greeting& value) {
   message.set_cluster_id(std::string(value.cluster.raw()));
   message.set_node_id(value.node.value());
   message.set_incarnation(value.incarnation);
+  message.set_process(value.process);
+  message.set_address(log_text(value.address));
+  message.set_is_duplicate(value.is_duplicate);
   for (const auto window : value.windows)
     message.add_windows(static_cast<uint32_t>(window));
   return message.SerializeAsString();
@@ -45,6 +48,9 @@ result<greeting> decode_greeting(std::string_view bytes) {
   if (!cluster || message.node_id() == 0) return corrupt("greeting");
   greeting value{message.protocol_version(), message.feature_level(), *cluster,
                  node_id(message.node_id()), message.incarnation()};
+  value.process = message.process();
+  value.address = log_text(message.address());
+  value.is_duplicate = message.is_duplicate();
   if (static_cast<size_t>(message.windows_size()) < link_streams) return corrupt("greeting");
   for (size_t i = 0; i < link_streams; ++i) {
     const auto window = message.windows(static_cast<int>(i));
@@ -67,7 +73,7 @@ result<farewell> decode_farewell(std::string_view bytes) {
     return corrupt("farewell");
   }
   const auto reason = message.reason();
-  const auto is_known = reason > 0 && reason <= static_cast<int>(farewell_reason::call_you);
+  const auto is_known = reason > 0 && reason <= static_cast<int>(farewell_reason::duplicate);
   return farewell{is_known ? static_cast<farewell_reason>(reason) : farewell_reason::other,
                   log_text(message.text())};
 }

@@ -63,9 +63,21 @@ link::peer_statistics peer_channel::statistics() const {
   now.sent_bytes = sent_bytes_;
   now.received_bytes = received_bytes_;
   now.refused = refused_;
+  now.duplicate_at = duplicate_at_;
+  now.refuses_as_duplicate = refuses_as_duplicate_;
   for (size_t i = 0; i < link_streams; ++i)
     now.outstanding_bytes[i] = lanes_[i].outstanding;
   return now;
+}
+
+void peer_channel::set_duplicate_at(std::string address) {
+  const std::lock_guard guard(mutex_);
+  duplicate_at_ = std::move(address);
+}
+
+void peer_channel::set_refuses_as_duplicate(bool does) {
+  const std::lock_guard guard(mutex_);
+  refuses_as_duplicate_ = does;
 }
 
 void peer_channel::open(const greeting& peer, uint64_t connection) {

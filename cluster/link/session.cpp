@@ -265,14 +265,16 @@ bool session::tick(steady_time now) {
   }
   channel_->settle_credit();
   // One side's pings show both that the other is there.
-  if (expected_ && now - last_ping_ >= timing_.ping) {
-    last_ping_ = now;
-    std::string body;
-    append_little_endian(body, microseconds_of(now));
-    append_little_endian(body, static_cast<uint64_t>(round_trip_.count()));
-    control_ += make_frame(frame_kind::ping, body);
-  }
+  if (expected_ && now - last_ping_ >= timing_.ping) ping(now);
   return true;
+}
+
+void session::ping(steady_time now) {
+  last_ping_ = now;
+  std::string body;
+  append_little_endian(body, microseconds_of(now));
+  append_little_endian(body, static_cast<uint64_t>(round_trip_.count()));
+  control_ += make_frame(frame_kind::ping, body);
 }
 
 }  // namespace statushive::cluster

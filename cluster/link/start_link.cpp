@@ -50,6 +50,9 @@ class broker_link final : public link {
     self.cluster = options.cluster;
     self.node = options.node;
     self.incarnation = options.incarnation;
+    std::random_device entropy;
+    self.process = std::uniform_int_distribution<uint64_t>(1)(entropy);
+    self.address = endpoint{options.listen.host, address_.port}.str();
     link_broker::start start;
     start.make_switchboard = [=, this, first = std::move(context), &listener](wires& sockets,
                                                                               steady_time now) {
@@ -188,6 +191,9 @@ const figure_rows<link::peer_statistics> link::peer_statistics::figures = {
     {&peer_statistics::received_bytes, "statushive_peer_bytes_total", "", "direction", "in"},
     {&peer_statistics::refused, "statushive_peer_refused_messages_total",
      "Messages that had to wait or were dropped because the other node did not take more."},
+    {[](const peer_statistics& now) { return now.duplicate_at.empty() ? 0.0 : 1.0; },
+     "statushive_peer_duplicated",
+     "1 while a second process claims to be the other node, and is refused."},
     {outstanding_of, "statushive_peer_outstanding_bytes", "Bytes on their way to the other node."},
 };
 

@@ -56,6 +56,7 @@ switchboard::switchboard(const greeting& self, const link_timing& timing, tls_co
       context_(std::move(context)),
       around_(around),
       dice_(seed),
+      started_at_(now),
       now_(now),
       last_tick_(now),
       guest_credit_(std::chrono::seconds(guests_burst)) {}
@@ -153,9 +154,13 @@ void switchboard::forget(connections::iterator at, const session::ending& end, w
     const auto was_dialling = from.dialling == which;
     if (was_up) from.up.reset();
     if (was_up) from.wait = {};
+    if (was_up) from.lost_at = now_;
     if (was_dialling) from.dialling.reset();
     if (was_dialling) ++from.failed_dials;
     if (was_up || was_dialling) put_off(id, from);
+  }
+  if (why.heard == farewell_reason::duplicate) {
+    if (const auto channel = around_.peers.find(id)) channel->set_refuses_as_duplicate(true);
   }
   end_up(*of.talk, why);
   if (found != peers_.end() && !found->second.is_member && !found->second.up) {
@@ -188,7 +193,9 @@ void switchboard::report(const connection& of, const session::ending& end) {
                "A connection from " + of.remote + " was refused: " + end.text + ".");
   }
   // The other one of the pair dials, and reports what is wrong.
-  if (!dials(*talk.expected()) && end.heard != farewell_reason::removed) return;
+  const bool is_about_us =
+      end.heard == farewell_reason::removed || end.heard == farewell_reason::duplicate;
+  if (!dials(*talk.expected()) && !is_about_us) return;
   log(talk.expected()->str(), "Node " + talk.expected()->str() + " at " + of.remote +
                                   " was not reached: " + end.text + ".");
 }
@@ -275,23 +282,16 @@ std::variant<std::shared_ptr<peer_channel>, farewell> switchboard::admit(session
   if (who.node == self_.node) {
     return farewell{farewell_reason::refused, "this is " + name + " itself"};
   }
+  if (auto refusal = judge_identity(by, who)) return *std::move(refusal);
   const auto knocks = !by.expected() && dials(who.node);
   const auto found = peers_.find(who.node);
-  const auto up = found == peers_.end() ? std::nullopt : found->second.up;
-  if (const auto old = up ? connections_.find(*up) : connections_.end();
-      old != connections_.end()) {
-    const auto known = old->second.talk->peer().incarnation;
-    // Of two processes that claim to be one node, the one that started last keeps the place.
-    if (who.incarnation < known) {
-      return farewell{farewell_reason::refused, "a later start of " + name + " is connected"};
-    }
-    if (!knocks || who.incarnation > known) {
-      say_bye(*up, down_reason::replaced,
-              {farewell_reason::other, "a newer connection of " + name + " takes its place"});
-    }
+  if (!knocks && found != peers_.end() && found->second.up) {
+    say_bye(*found->second.up, down_reason::replaced,
+            {farewell_reason::other, "a newer connection of " + name + " takes its place"});
   }
   auto& of = peers_[who.node];
-  if (knocks && (of.up || !of.is_unreached())) {
+  // A successor that had to wait may have moved, and should not wait for a call as well.
+  if (knocks && (of.up || !(of.is_unreached() || of.rivals.is_waiting(who)))) {
     if (!of.up && !of.dialling) of.next_dial = now_;
     return farewell{farewell_reason::call_you, "you will be called"};
   }
@@ -302,11 +302,68 @@ std::variant<std::shared_ptr<peer_channel>, farewell> switchboard::admit(session
   return around_.peers.add(who.node);
 }
 
+std::optional<farewell> switchboard::judge_identity(const session& by, const greeting& who) {
+  const auto name = "node " + who.node.str();
+  const auto found = peers_.find(who.node);
+  if (found == peers_.end()) return {};
+  auto& of = found->second;
+  const auto connected = of.up ? connections_.find(*of.up) : connections_.end();
+  if (connected == connections_.end()) {
+    const auto away = now_ - of.lost_at.value_or(started_at_);
+    if (!who.is_duplicate || away >= original_patience) return {};
+    return farewell{farewell_reason::duplicate,
+                    "the caller is a copy of " + name + ", and the original may come back"};
+  }
+  auto& talk = *connected->second.talk;
+  if (is_same_process(talk.peer(), who)) return {};
+
+  const auto& remote = connection_of(by)->second.remote;
+  const auto heard = talk.channel()->statistics().last_heard.value_or(now_);
+  const auto verdict =
+      of.rivals.judge(who, remote.substr(0, remote.rfind(':')), heard, now_, timing_);
+  publish_rivals(who.node, of);
+  if (verdict == rival_watch::verdict::duplicate) {
+    return farewell{farewell_reason::duplicate, name + " runs twice: another process with this " +
+                                                    "identity is connected, so the caller is a copy"};
+  }
+  if (verdict == rival_watch::verdict::undecided) {
+    talk.ping(now_);
+    serve(connected);
+    return farewell{farewell_reason::refused,
+                    "another start of " + name + " is still connected; try again"};
+  }
+  say_bye(connected->first, down_reason::replaced,
+          {farewell_reason::other, "another start of " + name + " takes its place"});
+  return {};
+}
+
+void switchboard::publish_rivals(node_id who, const peer& of) {
+  if (const auto channel = around_.peers.find(who))
+    channel->set_duplicate_at(of.rivals.duplicate_at());
+}
+
+bool switchboard::is_known_as_duplicate() const {
+  bool is_refused = false;
+  for (const auto& channel : around_.peers.all()) {
+    const auto seen = channel->statistics();
+    if (seen.is_up) return false;
+    is_refused = is_refused || seen.refuses_as_duplicate;
+  }
+  return is_refused;
+}
+
+switchboard::connections::iterator switchboard::connection_of(const session& talk) {
+  return std::ranges::find_if(connections_,
+                              [&](const auto& row) { return row.second.talk.get() == &talk; });
+}
+
 void switchboard::went_up(session& by, const greeting& who) {
-  const auto at = std::find_if(connections_.begin(), connections_.end(),
-                               [&](const auto& row) { return row.second.talk.get() == &by; });
   auto& of = peers_[who.node];
-  of.up = at->first;
+  of.up = connection_of(by)->first;
+  of.rivals.forget(who);
+  publish_rivals(who.node, of);
+  by.channel()->set_refuses_as_duplicate(false);
+  self_.is_duplicate = false;
   of.dialling.reset();
   of.wait = {};
   of.failed_dials = 0;
@@ -345,6 +402,7 @@ void switchboard::dial(node_id who, peer& to) {
   to.dialling = around_.sockets.dial(address);
   if (!to.dialling) return put_off(who, to);
   ++around_.counters.dialled;
+  self_.is_duplicate = is_known_as_duplicate();
   adopt(*to.dialling, address.str(), who);
 }
 
@@ -417,6 +475,10 @@ void switchboard::tick(steady_time now) {
     if (did_pause) talk.forgive(now);
     (void)talk.tick(now);
     serve(at);
+  }
+  for (auto& [id, of] : peers_) {
+    of.rivals.forget_absent(now);
+    publish_rivals(id, of);
   }
   dial_due();
 }

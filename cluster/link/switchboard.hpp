@@ -18,6 +18,7 @@
 
 #include "cluster/link/link.hpp"
 #include "cluster/link/log_meter.hpp"
+#include "cluster/link/rival_watch.hpp"
 #include "cluster/link/session.hpp"
 
 namespace statushive::cluster {
@@ -68,6 +69,8 @@ struct switchboard_counters {
 /// Of two members, the one with the lower id dials; if both did, each could close the connection
 /// that the other kept. The other one knocks now and then while it is not called: then it is called
 /// at once, or hears that it is no member any more.
+///
+/// Of two processes with one identity, the connected one keeps its place as long as it talks.
 class switchboard final : private session_owner {
  public:
   static constexpr size_t strangers_max = 64;
@@ -79,6 +82,8 @@ class switchboard final : private session_owner {
   /// Most bytes that are handed to a wire and not yet sent, so that what is urgent overtakes.
   static constexpr size_t pending_max = 64U << 10;
   static constexpr std::chrono::milliseconds tick_every{250};
+  /// A process that was refused as a copy is admitted once the original has been away for so long.
+  static constexpr std::chrono::seconds original_patience{30};
 
   struct parts {
     wires& sockets;
@@ -129,6 +134,8 @@ class switchboard final : private session_owner {
     std::chrono::milliseconds wait{0};
     size_t dials = 0;
     size_t failed_dials = 0;  ///< Since it was up.
+    std::optional<steady_time> lost_at;  ///< When it was last up.
+    rival_watch rivals;
     /// Then the one that does not dial may connect: the address may be one of before.
     [[nodiscard]] bool is_unreached() const { return addresses.empty() || failed_dials > 0; }
   };
@@ -142,6 +149,13 @@ class switchboard final : private session_owner {
   std::optional<farewell> guest_asked(session& by, std::string request) override;
 
   [[nodiscard]] bool dials(node_id who) const { return self_.node < who; }
+  /// Why `who` is not let in because of another process with its identity. If nothing speaks
+  /// against it, the connection of such a process is closed.
+  [[nodiscard]] std::optional<farewell> judge_identity(const session& by, const greeting& who);
+  void publish_rivals(node_id who, const peer& of);
+  /// Whether a member refuses this process as a copy, and none is connected to it.
+  [[nodiscard]] bool is_known_as_duplicate() const;
+  [[nodiscard]] connections::iterator connection_of(const session& talk);
   void adopt(wire which, std::string remote, std::optional<node_id> expected);
   /// Lets the session write; it is gone when it has ended.
   void serve(connections::iterator at);
@@ -157,7 +171,7 @@ class switchboard final : private session_owner {
   void put_off(node_id who, peer& to);
   void count_strangers();
 
-  const greeting self_;
+  greeting self_;
   const link_timing timing_;
   tls_context context_;
   parts around_;
@@ -167,6 +181,7 @@ class switchboard final : private session_owner {
   peers peers_;
   std::set<node_id> removed_;
   uint64_t last_number_ = 0;
+  const steady_time started_at_;
   steady_time now_;  ///< Of the event that is being handled.
   steady_time last_tick_;
   std::chrono::milliseconds guest_credit_;  ///< A second for each that may ask.
