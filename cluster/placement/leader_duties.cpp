@@ -20,6 +20,10 @@ error not_leader() {
   return {errc::unavailable, "not_leader", "this node does not lead the cluster"};
 }
 
+bool may_hold(const member& row) {
+  return row.role != member_role::leaving && !row.is_draining;
+}
+
 std::string shown(const member* row, node_id id) {
   return row == nullptr || row->name.empty() ? id.str() : row->name + " (" + id.str() + ')';
 }
@@ -41,6 +45,7 @@ void leader_duties::tick(steady_time now, const consensus_status& consensus) {
   if (term_ != consensus.term) take_office(consensus.term);
   confirm(now);
   if (!is_confirmed(now)) return;
+  backlog_.look(now, consensus, [this](node_id who) { return who != with_.self && is_heard(who); });
   look_around(now);
   place_shards(now);
   change_members(now, consensus);
@@ -65,6 +70,9 @@ void leader_duties::leave_office() {
   for (auto* one : {&confirming_, &placing_, &changing_, &raising_})
     one->forget();
   watch_.restart();
+  backlog_ = {};
+  was_heard_.clear();
+  stalled_.clear();
   stopping_.clear();
   troubles_.clear();
   settling_.clear();
@@ -103,6 +111,31 @@ void leader_duties::note_troubles(node_id who, const std::string& told) {
 bool leader_duties::is_blind(node_id who) const {
   const auto known = troubles_.find(who);
   return known != troubles_.end() && is_blinding(known->second);
+}
+
+bool leader_duties::is_heard(node_id who) const {
+  const auto silence = watch_.silence_of(who);
+  return silence && *silence < rows_.timing.dead;
+}
+
+bool leader_duties::reports_stall(node_id who) const {
+  const auto known = troubles_.find(who);
+  return known != troubles_.end() && find_stall(known->second) != nullptr;
+}
+
+std::map<node_id, node_troubles> leader_duties::troubles() const {
+  auto all = troubles_;
+  if (!is_confirmed(now_)) return all;
+  for (const auto& row : rows_.members) {
+    // Whoever shows troubles leaves out those of nodes that are not connected.
+    const bool is_silent = watch_.silence_of(row.id) && !is_heard(row.id);
+    if (!is_silent && (!backlog_.is_behind(row.id) || reports_stall(row.id))) continue;
+    auto& of = all[row.id];
+    of.insert(of.begin(), {is_silent ? "is connected, but does not report to the leader"
+                                     : "makes no progress: it does not take the leader's log",
+                           "look at " + row.name + "'s log and disk", true, true});
+  }
+  return all;
 }
 
 void leader_duties::confirm(steady_time now) {
@@ -154,10 +187,10 @@ void leader_duties::look_around(steady_time now) {
     return row == nullptr || row->incarnation != one.second.incarnation || now >= one.second.until;
   });
   std::erase_if(settling_, [&](const auto& one) { return now >= one.second; });
-  std::erase_if(troubles_, [&](const auto& one) {
-    const auto silence = watch_.silence_of(one.first);
-    return !silence || *silence >= rows_.timing.dead;
-  });
+  std::erase_if(troubles_, [&](const auto& one) { return !is_heard(one.first); });
+  std::erase_if(was_heard_,
+                [&](const auto& one) { return rows_.find_member(one.first) == nullptr; });
+  note_stalls(now);
 
   std::vector<placement_node> nodes;
   for (const auto& row : rows_.members)
@@ -165,14 +198,40 @@ void leader_duties::look_around(steady_time now) {
   nodes_ = std::move(nodes);
 }
 
+void leader_duties::note_stalls(steady_time now) {
+  const auto is_stalled = [&](node_id who) {
+    return is_heard(who) && (reports_stall(who) || backlog_.is_behind(who));
+  };
+  // When no node is better off, the shards stay where they are: a slow check is better than none.
+  const bool has_heir = std::ranges::any_of(rows_.members, [&](const member& row) {
+    return may_hold(row) && is_heard(row.id) && !is_stalled(row.id);
+  });
+  const auto before = std::exchange(stalled_, {});
+  for (const auto& row : rows_.members) {
+    const auto known = before.find(row.id);
+    if (!has_heir || !is_stalled(row.id)) {
+      if (known != before.end()) settling_[row.id] = now + rows_.timing.dead;
+      continue;
+    }
+    stalled_[row.id] = known == before.end() ? now : known->second;
+    if (known == before.end() && !reports_stall(row.id))
+      with_.log(shown(&row, row.id) + " does not take the log: others get its shards");
+  }
+}
+
 placement_node leader_duties::judged(const member& row, steady_time now) {
   placement_node node{row.id, row.zone};
-  node.may_hold = row.role != member_role::leaving && !row.is_draining;
+  node.may_hold = may_hold(row);
   const auto silence = watch_.silence_of(row.id);
-  node.is_live = silence && *silence < rows_.timing.dead;
-  const auto before = std::ranges::find(nodes_, row.id, &placement_node::id);
-  if (before != nodes_.end() && before->is_live != node.is_live) {
+  node.is_live = is_heard(row.id);
+  auto& was_heard = was_heard_.try_emplace(row.id, node.is_live).first->second;
+  if (std::exchange(was_heard, node.is_live) != node.is_live)
     note_change(row.id, node.is_live, now);
+  if (const auto stalled = stalled_.find(row.id); stalled != stalled_.end()) {
+    // It cannot hand anything over, so its shards are taken even where no other copy is complete.
+    node.is_live = false;
+    node.is_awaited = now < stalled->second + awaited_max;
+    return node;
   }
   const bool is_away_for_a_moment =
       silence && !node.is_live && *silence < rows_.timing.dead + awaited_max;
@@ -186,9 +245,9 @@ placement_node leader_duties::judged(const member& row, steady_time now) {
   return node;
 }
 
-void leader_duties::note_change(node_id who, bool is_live, steady_time now) {
+void leader_duties::note_change(node_id who, bool is_back, steady_time now) {
   const auto name = shown(rows_.find_member(who), who);
-  if (is_live) {
+  if (is_back) {
     settling_[who] = now + rows_.timing.dead;
     with_.log(name + " is there");
     return;
@@ -338,6 +397,7 @@ void leader_duties::count(steward::statistics& into) const {
   into.fenced = counters_.fenced;
   into.commands_failed = counters_.commands_failed;
   if (!term_) return;
+  into.nodes_stalled = stalled_.size();
   for (const auto& row : rows_.shards) {
     if (is_moving(row, nodes_)) ++into.moves_under_way;
     if (!nodes_.empty() && !is_live(row.owner)) ++into.shards_ownerless;

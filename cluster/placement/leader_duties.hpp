@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "cluster/placement/attempts.hpp"
+#include "cluster/placement/backlog_watch.hpp"
 #include "cluster/placement/cluster_rows.hpp"
 #include "cluster/placement/command_source.hpp"
 #include "cluster/placement/liveness.hpp"
@@ -41,8 +42,9 @@ class leader_duties {
   /// question::hand_over: answers how many of the node's shards cannot be moved, once the others
   /// are about to be.
   void ask_hand_over(node_id who, const std::string& body, const questions::respond& answer);
-  /// Of the nodes that have any; none while this node does not lead.
-  [[nodiscard]] const std::map<node_id, node_troubles>& troubles() const { return troubles_; }
+  /// Of the nodes that have any, as they report them or as the leader sees them; none while this
+  /// node does not lead.
+  [[nodiscard]] std::map<node_id, node_troubles> troubles() const;
 
   /// Fills in what it counts.
   void count(steward::statistics& into) const;
@@ -62,9 +64,12 @@ class leader_duties {
 
   void note_troubles(node_id who, const std::string& told);
   [[nodiscard]] bool is_blind(node_id who) const;
+  [[nodiscard]] bool is_heard(node_id who) const;
+  [[nodiscard]] bool reports_stall(node_id who) const;
   void look_around(steady_time now);
+  void note_stalls(steady_time now);
   [[nodiscard]] placement_node judged(const member& row, steady_time now);
-  void note_change(node_id who, bool is_live, steady_time now);
+  void note_change(node_id who, bool is_back, steady_time now);
   [[nodiscard]] bool is_live(node_id who) const;
 
   void place_shards(steady_time now);
@@ -86,6 +91,10 @@ class leader_duties {
   std::optional<steady_time> confirmed_at_;
 
   liveness watch_;
+  backlog_watch backlog_;
+  std::map<node_id, bool> was_heard_;  ///< At the last look.
+  /// Nodes that answer but make no progress, and since when. They count as gone.
+  std::map<node_id, steady_time> stalled_;
   std::map<node_id, stopping_node> stopping_;
   std::map<node_id, node_troubles> troubles_;
   /// Nodes that came or came back a moment ago, and until when they are to own nothing: one that

@@ -33,6 +33,15 @@ void lease_keeper::tick(steady_time now, node_id leader, milliseconds life,
                  });
 }
 
+void lease_keeper::tell_all(steady_time now, std::span<const node_id> others,
+                            const node_troubles& own) {
+  constexpr milliseconds pause{1'000};
+  if (now < next_telling_) return;
+  next_telling_ = now + pause;
+  for (const auto one : others)
+    questions_.ask(one, question::lease, encode(own), pause, [](const result<std::string>&) {});
+}
+
 void lease_keeper::take(const result<std::string>& answer, steady_time asked_at) {
   const auto life = answer ? decode_lease(*answer) : result<milliseconds>(answer.failure());
   if (!life) {

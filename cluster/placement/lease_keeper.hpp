@@ -5,6 +5,7 @@
 #include <chrono>
 #include <cstdint>
 #include <memory>
+#include <span>
 #include <string>
 
 #include "cluster/control/node_trouble.hpp"
@@ -26,6 +27,10 @@ class lease_keeper {
   void tick(steady_time now, node_id leader, std::chrono::milliseconds life,
             const node_troubles& own);
 
+  /// Sends the troubles to each of `others`, once a second. A node whose log stands still does not
+  /// learn of a new leader, which has to hear why it gets no shards.
+  void tell_all(steady_time now, std::span<const node_id> others, const node_troubles& own);
+
   [[nodiscard]] uint64_t renewed() const { return renewed_; }
   [[nodiscard]] uint64_t missed() const { return missed_; }
 
@@ -37,6 +42,7 @@ class lease_keeper {
   const std::shared_ptr<work_inbox> inbox_;
   attempts attempts_{std::chrono::milliseconds(100), std::chrono::milliseconds(300)};
   steady_time now_{};
+  steady_time next_telling_{};
   uint64_t renewed_ = 0;
   uint64_t missed_ = 0;
 };

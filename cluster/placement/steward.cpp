@@ -5,6 +5,7 @@
 #include <optional>
 #include <thread>
 #include <utility>
+#include <vector>
 
 #include "cluster/placement/cluster_rows.hpp"
 #include "cluster/placement/command_source.hpp"
@@ -50,7 +51,10 @@ class steward::state {
       with_.log("the rows of the cluster cannot be read: " + read.failure().message());
     }
     is_readable_ = read.has_value();
-    keeper_.tick(now, consensus.leader, rows_.timing.lease, own_troubles());
+    const auto own = own_troubles();
+    keeper_.tick(now, consensus.leader, rows_.timing.lease, own);
+    if (find_stall(own) != nullptr) keeper_.tell_all(now, members_but(consensus.leader), own);
+    log_rollback(consensus);
     duties_.tick(now, consensus);
 
     const std::lock_guard lock(mutex_);
@@ -85,10 +89,16 @@ class steward::state {
     own_troubles_ = std::move(own);
   }
 
+  void report_stalls(node_troubles own) {
+    const std::lock_guard lock(mutex_);
+    own_stalls_ = std::move(own);
+  }
+
   [[nodiscard]] std::map<node_id, node_troubles> troubles() const {
+    auto own = own_troubles();
     const std::lock_guard lock(mutex_);
     auto all = troubles_;
-    all[with_.self] = own_troubles_;
+    all[with_.self] = std::move(own);
     return all;
   }
 
@@ -119,13 +129,34 @@ class steward::state {
 
   [[nodiscard]] node_troubles own_troubles() const {
     const std::lock_guard lock(mutex_);
-    return own_troubles_;
+    auto all = own_stalls_;
+    all.insert(all.end(), own_troubles_.begin(), own_troubles_.end());
+    return all;
+  }
+
+  /// Without this node.
+  [[nodiscard]] std::vector<node_id> members_but(node_id leader) const {
+    std::vector<node_id> others;
+    for (const auto& row : rows_.members) {
+      if (row.id != leader && row.id != with_.self) others.push_back(row.id);
+    }
+    return others;
+  }
+
+  /// Not one of the leader's duties: by now this node may have ended its term because of it.
+  void log_rollback(const consensus_status& consensus) {
+    if (std::exchange(rollbacks_, consensus.rollbacks_total) == consensus.rollbacks_total) return;
+    const auto* row = rows_.find_member(consensus.rolled_back);
+    with_.log((row == nullptr ? consensus.rolled_back.str() : row->name) +
+              " has lost log entries that it had confirmed, as after a restore from an old "
+              "snapshot: a new term begins, in which it gets them again");
   }
 
   const surroundings with_;
   const std::shared_ptr<work_inbox> inbox_;
   cluster_rows rows_;
   bool is_readable_ = true;
+  uint64_t rollbacks_ = 0;  ///< That were logged.
   command_source commands_;
   lease_keeper keeper_;
   leader_duties duties_;
@@ -137,6 +168,7 @@ class steward::state {
   bool is_departing_ = false;
   bool has_departed_ = false;
   node_troubles own_troubles_;
+  node_troubles own_stalls_;
   std::map<node_id, node_troubles> troubles_;  ///< As the leader knows them.
   statistics counters_;
 };
@@ -157,6 +189,9 @@ bool steward::try_hand_over() {
 }
 void steward::report(node_troubles own) {
   state_->report(std::move(own));
+}
+void steward::report_stalls(node_troubles own) {
+  state_->report_stalls(std::move(own));
 }
 std::map<node_id, node_troubles> steward::troubles() const {
   return state_->troubles();
@@ -201,6 +236,8 @@ const figure_rows<steward::statistics> steward::statistics::figures = {
      "Shards of which a node that is up does not have every heartbeat yet; of the leader."},
     {&statistics::shards_ownerless, "statushive_shards_without_owner",
      "Shards whose owner is gone, so that nobody checks their monitors; of the leader."},
+    {&statistics::nodes_stalled, "statushive_nodes_stalled",
+     "Nodes that answer but make no progress, so that others have their shards; of the leader."},
 };
 
 }  // namespace statushive::cluster

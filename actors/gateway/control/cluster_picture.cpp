@@ -61,7 +61,7 @@ const member_sight* cluster_picture::sight_of(node_id id) const {
 
 bool cluster_picture::is_up(node_id id) const {
   const auto* seen = sight_of(id);
-  return seen != nullptr && seen->is_up;
+  return seen != nullptr && seen->is_up && cluster::find_stall(seen->troubles) == nullptr;
 }
 
 std::string cluster_picture::name_of(node_id id) const {
@@ -115,7 +115,7 @@ cluster_health cluster_picture::health() const {
   cluster_health health;
   health.voters = static_cast<uint32_t>(std::ranges::count_if(view.members, is_voter));
   health.voters_up = static_cast<uint32_t>(std::ranges::count_if(
-      view.members, [](const member_sight& one) { return is_voter(one) && one.is_up; }));
+      view.members, [this](const member_sight& one) { return is_voter(one) && is_up(one.id); }));
   if (view.leader.is_none()) {
     health.reasons.emplace_back("the cluster has no leader, so nothing can be changed");
     health.next_step =
@@ -193,7 +193,7 @@ result<void> cluster_picture::check_quorum_without(const member& one) const {
   const auto now = health();
   cluster_health then;
   then.voters = now.voters - 1;
-  then.voters_up = now.voters_up - (seen->is_up ? 1 : 0);
+  then.voters_up = now.voters_up - (is_up(one.id) ? 1 : 0);
   if (then.voters == 0 || then.voters_up >= then.quorum()) return {};
   return error(errc::failed_precondition, "quorum_at_risk",
                "without " + one.name + " only " + std::to_string(then.voters_up) + " of " +

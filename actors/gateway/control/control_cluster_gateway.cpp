@@ -101,6 +101,11 @@ result<void> control_cluster_gateway::readiness() const {
     return error(errc::unavailable, "no_space",
                  "the data directory's disk has " + space_.shortage());
   }
+  if (troubles_) {
+    auto known = troubles_();
+    if (const auto* stall = cluster::find_stall(known[self_]))
+      return error(errc::unavailable, "stalled", "this node " + stall->what).hinting(stall->remedy);
+  }
   if (services_.control.status().leader.is_none()) {
     return error(errc::unavailable, "no_leader", "the cluster has no leader");
   }
