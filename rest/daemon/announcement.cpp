@@ -49,6 +49,11 @@ class announcement::state : public std::enable_shared_from_this<state> {
     return refusal_;
   }
 
+  uint64_t incarnation() const {
+    const std::lock_guard lock(mutex_);
+    return self_.incarnation;
+  }
+
  private:
   enum class step : uint8_t { membership, settings, done };
 
@@ -96,10 +101,25 @@ class announcement::state : public std::enable_shared_from_this<state> {
     change.proposed_at = now;
     change.body = std::move(body);
     control_.propose(change, [me = shared_from_this(), next](const command_result& outcome) {
+      if (!outcome && outcome.failure().reason() == "stale_incarnation")
+        return me->end(me->pass_later_starts());
       if (!outcome) return me->end(outcome.failure());
       me->step_ = next;
       me->end({});
     });
+  }
+
+  /// The later start has ended: while it was connected, the others would refuse this process.
+  result<void> pass_later_starts() {
+    const auto known = find_member(control_.view(), self_.id);
+    if (!known) return known.failure();
+    if (!*known) return {};
+    spdlog::warn(
+        "the data directory is older than this node's last start, as after a restore from a "
+        "snapshot: the other nodes refill it");
+    const std::lock_guard lock(mutex_);
+    self_.incarnation = std::max(self_.incarnation, (*known)->incarnation + 1);
+    return {};
   }
 
   void end(const result<void>& outcome) {
@@ -116,7 +136,7 @@ class announcement::state : public std::enable_shared_from_this<state> {
   const node_config& config_;
   const clock& time_;
   random_source& random_;
-  const member self_;
+  member self_;  ///< Changed under the mutex, by whoever has is_under_way_.
   mutable std::mutex mutex_;
   std::condition_variable changed_;
   bool is_under_way_ = false;
@@ -143,6 +163,10 @@ result<void> announcement::wait(std::chrono::milliseconds patience) {
                                                                  std::chrono::steady_clock::now());
   }
   return {};
+}
+
+uint64_t announcement::incarnation() const {
+  return state_->incarnation();
 }
 
 std::optional<error> announcement::refusal() const {

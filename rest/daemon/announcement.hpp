@@ -31,6 +31,9 @@ class announcement {
   [[nodiscard]] result<void> wait(std::chrono::milliseconds patience);
   /// Why the cluster does not take this node, if it said so.
   [[nodiscard]] std::optional<error> refusal() const;
+  /// Under which the node is announced. It is higher than that of `self` when the cluster knows of
+  /// later starts, because the data directory comes from an old snapshot.
+  [[nodiscard]] uint64_t incarnation() const;
 
  private:
   class state;

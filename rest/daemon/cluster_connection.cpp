@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <atomic>
 #include <mutex>
+#include <set>
+#include <thread>
 #include <utility>
 
 #include <spdlog/spdlog.h>
@@ -28,6 +30,18 @@ namespace {
 constexpr std::chrono::milliseconds pulse{50};
 /// What a planned stop waits for.
 constexpr std::chrono::seconds hand_over_patience{5};
+/// What a start waits for: that replicas say what they have, and that they give back what is lost.
+constexpr std::chrono::seconds answer_patience{1};
+constexpr std::chrono::seconds refill_patience{20};
+constexpr std::chrono::milliseconds refill_poll{10};
+
+constexpr const char* duplicate_remedy =
+    "stop the copy; to add it as a node, give it an empty data directory and a join token";
+
+cluster::node_trouble duplicate_trouble(const cluster::link::peer_statistics& peer) {
+  return {"runs twice: a copy with the same identity at " + peer.duplicate_at + " is refused",
+          duplicate_remedy};
+}
 
 void log_line(const std::string& line) {
   spdlog::info("{}", line);
@@ -127,6 +141,7 @@ class cluster_connection::state {
         is_replicating_ = true;
       }
       assign_all();
+      await_refill();
     }
     // From now on the node gets shards.
     steward_->start();
@@ -144,8 +159,27 @@ class cluster_connection::state {
   }
 
   void tick(cluster::node_troubles own) {
+    const auto peers = links();
+    const auto refusing =
+        std::ranges::find_if(peers, &cluster::link::peer_statistics::refuses_as_duplicate);
+    if (refusing != peers.end()) {
+      own.push_back({"runs twice: " + name_of(refusing->id) +
+                         " is connected to another process with its identity, and refuses the one "
+                         "at " +
+                         address(),
+                     duplicate_remedy});
+    }
     steward_->report(std::move(own));
+    log_duplicates(peers);
     if (link_) look_after_certificate();
+  }
+
+  [[nodiscard]] std::map<node_id, cluster::node_troubles> troubles() const {
+    auto all = steward_->troubles();
+    for (const auto& peer : links()) {
+      if (!peer.duplicate_at.empty()) all[peer.id].push_back(duplicate_trouble(peer));
+    }
+    return all;
   }
 
   void look_after_certificate() {
@@ -233,6 +267,41 @@ class cluster_connection::state {
     questions_.tick();
     if (has_news_.exchange(false)) look_at_members();
     if (is_reset_.exchange(false)) assign_all();
+  }
+
+  /// A node that was restored from a snapshot must not write under numbers that it has used before.
+  /// Meanwhile it asks for no lease, so others take its shards if this takes long.
+  void await_refill() {
+    const auto begun = around_.time.steady_now();
+    const auto committed = control_.load()->status().leader_commit_index;
+    bool has_warned = false;
+    while (true) {
+      const auto own = replicator_->recovery();
+      if (!own) return;
+      if (own->lacking > 0 && !std::exchange(has_warned, true)) {
+        spdlog::warn(
+            "this node has lost heartbeats that it wrote, as after a restore from an old snapshot: "
+            "the other nodes give them back");
+      }
+      const auto consensus = control_.load()->status();
+      const bool lacks_some =
+          own->lacking > 0 || (!consensus.leader.is_none() && consensus.applied_index < committed);
+      if (!lacks_some && own->unanswered == 0) return;
+      const auto waited = around_.time.steady_now() - begun;
+      if (waited >= (lacks_some ? refill_patience : answer_patience)) return;
+      std::this_thread::sleep_for(refill_poll);
+    }
+  }
+
+  void log_duplicates(const std::vector<cluster::link::peer_statistics>& peers) {
+    const auto before = std::exchange(duplicated_, {});
+    for (const auto& peer : peers) {
+      if (peer.duplicate_at.empty()) continue;
+      duplicated_.insert(peer.id);
+      if (before.contains(peer.id)) continue;
+      const auto trouble = duplicate_trouble(peer);
+      spdlog::warn("{} {}; {}", name_of(peer.id), trouble.what, trouble.remedy);
+    }
   }
 
   void wake(bool is_reset) {
@@ -342,6 +411,7 @@ class cluster_connection::state {
   std::atomic<bool> has_news_{false};
   std::atomic<bool> is_reset_{false};
   std::optional<worker> pulse_;
+  std::set<node_id> duplicated_;  ///< Members whose copy is in the log.
   bool has_left_ = false;
   bool is_disconnected_ = false;
   friend class cluster_connection;
@@ -390,7 +460,10 @@ void cluster_connection::tick(cluster::node_troubles own) {
   state_->tick(std::move(own));
 }
 std::map<node_id, cluster::node_troubles> cluster_connection::troubles() const {
-  return state_->steward_->troubles();
+  return state_->troubles();
+}
+void cluster_connection::report_stalls(cluster::node_troubles own) {
+  state_->steward_->report_stalls(std::move(own));
 }
 void cluster_connection::hand_over() {
   state_->hand_over();

@@ -58,6 +58,7 @@ class cluster_connection final : public cluster::control_listener {
 
   /// The heartbeats go to the nodes that keep copies. What the journal writer writes through.
   [[nodiscard]] storage::heartbeat_log& replicate(storage::heartbeat_database& database);
+  /// Waits, for seconds at most, until other nodes have given back what this one has lost.
   void write_with(storage::journal_writer& writer);
 
   /// Of all monitors of the cluster. REQUIRES: replicate() was called.
@@ -71,7 +72,9 @@ class cluster_connection final : public cluster::control_listener {
 
   /// Each second, with what is wrong with this node.
   void tick(cluster::node_troubles own);
-  /// steward::troubles. Any thread.
+  /// steward::report_stalls. Any thread.
+  void report_stalls(cluster::node_troubles own);
+  /// steward::troubles, and the members of which a copy calls this node. Any thread.
   [[nodiscard]] std::map<node_id, cluster::node_troubles> troubles() const;
   /// Gives this node's shards to others, for a planned stop; waits for a few seconds at most.
   void hand_over();

@@ -19,6 +19,7 @@
 #include "cluster/identity/data_directory.hpp"
 #include "cluster/identity/local_access.hpp"
 #include "proto/vocabulary/open_files.hpp"
+#include "proto/vocabulary/worker.hpp"
 #include "rest/daemon/announcement.hpp"
 #include "rest/daemon/cluster_connection.hpp"
 #include "rest/daemon/event_log.hpp"
@@ -28,6 +29,7 @@
 #include "rest/daemon/loss_log.hpp"
 #include "rest/daemon/notifying.hpp"
 #include "rest/daemon/own_troubles.hpp"
+#include "rest/daemon/stall_watch.hpp"
 #include "rest/daemon/version.hpp"
 #include "rest/handlers/api.hpp"
 #include "rest/handlers/conventions/request_limits.hpp"
@@ -101,6 +103,7 @@ class running_node final : public node {
     const bool is_founding = !directory_->is_founded();
     if (auto started = start_control(); !started) return started;
     if (auto started = start_monitoring(); !started) return started;
+    stall_thread_.emplace("stall watch", stall_watch::look_every, [this] { look_for_stalls(); });
     notifier_->run(*control_);
     if (auto started = start_edge(); !started) return started;
     if (is_founding && !dashboard_files().empty()) print_sign_in_link();
@@ -119,6 +122,8 @@ class running_node final : public node {
     kept_password_.look(control_->view());
     announcement_->go_on();
     if (const auto refused = announcement_->refusal()) failure_.put(*refused);
+    if (const auto kept = directory_->raise_incarnation(announcement_->incarnation()); !kept)
+      spdlog::warn("{}", kept.failure().message());
     cluster_->tick(troubles_->look(*space_, monitoring_->counters(), engine_->counters()));
     gateways_->tick();
     auto nodes = report_on_nodes(self_.id, *cluster_, *space_);
@@ -129,7 +134,9 @@ class running_node final : public node {
     if (https_) https_->tick();
   }
 
-  bool is_alive() override { return monitoring_->has_turned() && server_->has_turned(); }
+  bool is_alive() override {
+    return !stalls_->is_stalled(stall_watch::part::scheduler) && server_->has_turned();
+  }
 
   void stop() override {
     if (std::exchange(is_stopped_, true)) return;
@@ -137,6 +144,7 @@ class running_node final : public node {
       std::filesystem::remove(directory_->path() + '/' + cluster::local_access::file, gone);
     if (server_) server_->stop(drain_patience);
     if (cluster_ && !failure_.get()) cluster_->hand_over();
+    stall_thread_.reset();
     if (gateways_) gateways_->stop();
     if (monitoring_) monitoring_->stop();
     if (engine_) engine_->stop();
@@ -193,6 +201,7 @@ class running_node final : public node {
     if (auto listening = cluster_->listen(); !listening) return listening;
     self_ = own_member(config_, directory_->identity(), cluster_->address());
     troubles_.emplace(self_.name);
+    stalls_.emplace(self_.name);
     return {};
   }
 
@@ -234,6 +243,22 @@ class running_node final : public node {
   result<void> announce() {
     announcement_.emplace(*control_, config_, clock_, random_, self_);
     return announcement_->wait(announcement_patience);
+  }
+
+  /// On a thread of its own, because the main thread waits for the disk now and then.
+  void look_for_stalls() {
+    if (monitoring_->has_turned()) ++scheduler_turns_;
+    const auto found =
+        stalls_->look({control_->status(), writer_->counters(), engine_->counters().turned_at,
+                       scheduler_turns_ + monitoring_->counters().checks_finished},
+                      clock_.steady_now());
+    if (found == reported_stalls_) return;
+    reported_stalls_ = found;
+    // Before the log, which may be on the same disk.
+    cluster_->report_stalls(found);
+    for (const auto& one : found)
+      spdlog::error("this node {}", one.what);
+    if (found.empty()) spdlog::info("this node makes progress again");
   }
 
   void look_at_the_load() {
@@ -410,6 +435,7 @@ class running_node final : public node {
     out.add(control_->counters());
     out.add(control_->routing());
     cluster_->show(out);
+    stalls_->show(out);
     out.add(bounded_rows(control_->view()));
     notifier_->show(out);
     gateways_->show(out);
@@ -433,6 +459,10 @@ class running_node final : public node {
   load_meter load_;
   kept_password kept_password_{config_.data_dir + '/' + admin_password_file, config_.admin_email};
   std::optional<own_troubles> troubles_;
+  std::optional<stall_watch> stalls_;
+  // Of the thread that looks for stalls.
+  uint64_t scheduler_turns_ = 0;
+  cluster::node_troubles reported_stalls_;
   request_limits limits_{clock_};
   pages_in_use pages_{pages_in_use::bounds{}, clock_};
 
@@ -449,6 +479,7 @@ class running_node final : public node {
   std::unique_ptr<storage::journal_writer> writer_;
   std::unique_ptr<storage::heartbeat_keeper> keeper_;
   std::unique_ptr<checks::check_engine> engine_;
+  std::optional<worker> stall_thread_;
   std::optional<gateways> gateways_;
   std::optional<node_metrics> metrics_;
   http::server::answer_filter filter_;
