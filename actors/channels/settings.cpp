@@ -181,24 +181,4 @@ result<json::object> open_settings(const channel_spec& of, const cluster::cluste
   return all;
 }
 
-std::string without_secrets(std::string text, const channel_type& type,
-                            const json::object& settings) {
-  const auto hide = [&](const std::string& secret) {
-    // Shorter ones are in any sentence.
-    for (size_t at = 0; secret.size() > 5 && (at = text.find(secret, at)) != text.npos;)
-      text.replace(at, secret.size(), "***");
-  };
-  for (const auto& about : type.settings) {
-    if (!about.is_secret) continue;
-    const auto value = text_in(settings, about.name);
-    hide(value);
-    const auto path =
-        about.kind == setting_kind::url ? value.find('/', value.find("//") + 2) : value.npos;
-    if (path != value.npos) hide(value.substr(path, value.find('?') - path));
-    for (const auto& header : object_in(settings, about.name))
-      hide(text_of(&header.value()));
-  }
-  return text;
-}
-
 }  // namespace statushive::channels

@@ -31,8 +31,4 @@ void seal_settings(const channel_type& type, const json::object& settings, chann
 [[nodiscard]] result<json::object> open_settings(const channel_spec& of,
                                                  const cluster::cluster_key& key);
 
-/// The text with `***` for each secret in it: providers repeat what they were sent.
-[[nodiscard]] std::string without_secrets(std::string text, const channel_type& type,
-                                          const json::object& settings);
-
 }  // namespace statushive::channels

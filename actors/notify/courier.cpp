@@ -5,6 +5,7 @@
 
 #include <boost/json/serialize.hpp>
 
+#include "actors/channels/common_settings.hpp"
 #include "actors/channels/safe_text.hpp"
 #include "actors/channels/settings.hpp"
 #include "actors/notify/retry_schedule.hpp"
@@ -33,9 +34,9 @@ struct courier::attempt {
     secrets.add_settings(type, settings);
     way.policy = what.policy;
     way.is_test = what.message.kind == notification_kind::test;
-    way.ca_certificate = text_in(settings, "ca_certificate");
-    way.skips_verification = text_in(settings, "skip_verification") == "true";
-    auto chosen = choose_proxy(way, text_in(settings, "proxy"), what.cluster_proxy);
+    way.ca_certificate = common_setting(type, settings, "ca_certificate");
+    way.skips_verification = common_setting(type, settings, "skip_verification") == "true";
+    auto chosen = choose_proxy(way, common_setting(type, settings, "proxy"), what.cluster_proxy);
     if (way.proxy) secrets.add_login(way.proxy->user, way.proxy->password);
     return chosen;
   }
@@ -115,7 +116,7 @@ verdict courier::send(const envelope& what, attempt& state) {
   if (auto ready = state.prepare(what, type, *settings); !ready)
     return {.outcome = delivery_outcome::gone, .words = ready.failure().message()};
   auto values = values_of(
-      what, with_.public_url.empty() ? what.to.server_address : with_.public_url, with_.key);
+      what, type, with_.public_url.empty() ? what.to.server_address : with_.public_url, with_.key);
   if (what.message.is_plain) make_plain(values);
   if (!type.manner.sends_mail) return send_requests(type, *settings, std::move(values), state);
   const auto recipients =
@@ -125,8 +126,16 @@ verdict courier::send(const envelope& what, attempt& state) {
       [&](size_t i) { return send_mail(*settings, values, recipients[i], state); }, judge_mail);
 }
 
-verdict courier::send_requests(const channel_type& type, const json::object& settings,
-                               json::object values, attempt& state) const {
+verdict courier::send_requests(const channel_type& type, json::object settings, json::object values,
+                               attempt& state) const {
+  if (const auto lookup = lookup_for(type, settings)) {
+    const auto answer = state.request(*lookup);
+    state.blocked_address = answer.blocked_address;
+    auto found = judge_lookup(type, answer, with_.time.now());
+    if (found.outcome != delivery_outcome::delivered) return found;
+    for (const auto& one : found.values)
+      settings[one.key()] = one.value();
+  }
   auto requests = requests_for(type, settings, values, with_.time.now());
   if (requests.front().body.size() > type.bytes_max) {
     make_plain(values);

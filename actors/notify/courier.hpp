@@ -43,7 +43,7 @@ class courier {
 
   [[nodiscard]] channels::verdict send(const envelope& what, attempt& state);
   [[nodiscard]] channels::verdict send_requests(const channels::channel_type& type,
-                                                const boost::json::object& settings,
+                                                boost::json::object settings,
                                                 boost::json::object values, attempt& state) const;
   [[nodiscard]] transport_answer send_mail(const boost::json::object& settings,
                                            const boost::json::object& values, const std::string& to,

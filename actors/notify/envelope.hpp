@@ -37,11 +37,6 @@ struct envelope {
                                             const channels::channel_type& type,
                                             const std::string& server,
                                             const cluster::cluster_key& key);
-/// The same for a type without templates.
-[[nodiscard]] inline boost::json::object values_of(const envelope& what, const std::string& server,
-                                                   const cluster::cluster_key& key) {
-  return values_of(what, {}, server, key);
-}
 /// Removes what a provider may have refused: buttons, threads and great length. Title and text
 /// stay, and the link follows the text.
 void make_plain(boost::json::object& values);

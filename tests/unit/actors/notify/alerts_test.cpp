@@ -237,8 +237,8 @@ BOOST_FIXTURE_TEST_CASE(what_is_refused_goes_again_in_plain_form_and_three_break
   chat.answers(400, "invalid_blocks");
   set(shop, down, 15min);
   BOOST_REQUIRE(chat.tried.size() == 5u);
-  BOOST_TEST(
-      (has(chat.tried[0].request.body, "button") && !has(chat.tried[1].request.body, "button")));
+  BOOST_TEST((has(chat.tried[0].request.body, "|Acknowledge>") &&
+              !has(chat.tried[1].request.body, "|Acknowledge>")));
   set(shop, up, 15min);
   BOOST_TEST(stored_channel(chat).spec.broken == "");
   set(shop, down, 15min);

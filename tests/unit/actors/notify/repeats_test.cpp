@@ -106,4 +106,17 @@ BOOST_FIXTURE_TEST_CASE(a_recipient_whose_mail_is_never_confirmed_keeps_nothing_
   BOOST_TEST(mail.tried.size() == 5u);
 }
 
+BOOST_FIXTURE_TEST_CASE(a_failed_look_up_of_a_room_is_repeated_before_the_message_goes,
+                        repeating_cluster) {
+  auto& chat = add_channel("matrix", {{"room", "#ops:a.example"}});
+  chat.answer = [&](const arrival& one) -> std::optional<provider_answer> {
+    if (one.request.method != "GET") return {};
+    if (chat.tried.size() == 1) return provider_answer{502};
+    return provider_answer{200, R"({"room_id":"!found:a.example"})"};
+  };
+  set(shop, down, 5s);
+  BOOST_TEST(chat.tried.size() == 3u);
+  BOOST_TEST(has(chat.got.at(0).request.url, "%21found"));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -87,6 +87,10 @@ BOOST_AUTO_TEST_CASE(the_parts_of_a_webhooks_address_and_headers_do_not_come_bac
   BOOST_TEST(words_after("webhook", settings, [](const arrival&) {
                return provider_answer{500, "0123456789abcdef: qu/ery-secret, header-secret, v 1"};
              }) == "***: ***, ***, v 1");
+  BOOST_TEST(
+      words_after("webhook", {{"url", "https://a.example/hooks/abc?x=1"}}, [](const arrival&) {
+        return provider_answer{500, "Cannot POST /hooks/abc"};
+      }) == "Cannot POST ***");
 }
 
 BOOST_AUTO_TEST_CASE(no_type_gets_a_required_secret_back_from_a_receiver_that_repeats_the_request) {

@@ -90,9 +90,4 @@ BOOST_AUTO_TEST_CASE(a_password_goes_to_no_other_server_and_never_in_clear_text)
              "settings.security");
 }
 
-BOOST_AUTO_TEST_CASE(secrets_that_a_provider_repeats_are_hidden) {
-  BOOST_TEST(without_secrets("Cannot POST /hooks/abc", built_in().at("webhook"),
-                             {{"url", "https://a.example/hooks/abc?x=1"}}) == "Cannot POST ***");
-}
-
 BOOST_AUTO_TEST_SUITE_END()
