@@ -33,7 +33,7 @@ struct dialect {
 dialect dialect_of(markup in) {
   switch (in) {
     case markup::markdown: return {"\\`*_{}[]()#+-.!|>~<:&", "", "@", ""};
-    case markup::discord: return {"\\`*_~|[]<", "#->", "@", ""};
+    case markup::discord: return {"\\`*_~|[]", "#->", "@<", ""};
     case markup::mattermost: return {"`*_~|[]", "#-+>", "@<\\", "="};
     case markup::rocket_chat: return {"`*_~#", "", "@<\\|]", "->"};
     case markup::inert: return {"", "", "@<]", ""};

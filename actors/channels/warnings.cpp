@@ -25,6 +25,12 @@ std::vector<std::string> warnings_about(const channel_type& type, const json::ob
         !RE2::FullMatch(text_in(settings, about.name), about.usual_pattern)) {
       all.push_back(unusual_value(type, about));
     }
+    // People bring templates from other products (Uptime Kuma, issue 6190).
+    if (about.kind == setting_kind::body &&
+        text_in(settings, about.name).find("{{") != std::string::npos) {
+      all.push_back("The setting " + about.name +
+                    " has {{, which is sent as it is. Placeholders have single braces: {title}.");
+    }
   }
   const auto title = common_setting(type, settings, "title_template");
   if (!title.empty() && !tells_the_state(title)) {
