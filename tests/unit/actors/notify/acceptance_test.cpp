@@ -55,7 +55,9 @@ std::string readable(const std::string& type, const arrival& one) {
   for (size_t at = 0; (at = text.find('%', at)) != text.npos; ++at)
     text.replace(at, 3, 1, static_cast<char>(std::stoi(text.substr(at + 1, 2), nullptr, 16)));
   const auto& escape = built_in().at(type).escape;
-  if (escape == "markdown") std::erase(text, '\\');
+  if (escape == "discord") std::erase(text, '\\');
+  for (const std::string invisible = "\u200b"; has(text, invisible);)
+    text.erase(text.find(invisible), invisible.size());
   for (const auto& [entity, meant] : {std::pair("&lt;", "<"), std::pair("&gt;", ">")}) {
     while (!escape.empty() && has(text, entity))
       text.replace(text.find(entity), 4, meant);
@@ -236,9 +238,9 @@ BOOST_AUTO_TEST_CASE(line_13_three_thousand_outages_are_three_sms_for_each_of_te
   BOOST_REQUIRE(sms.got.size() == 30u);
   BOOST_TEST(at.is_at(sms.got[9], 0s));
   BOOST_TEST(at.is_at(sms.got[19], 30s));
-  BOOST_TEST(sms.got[19].title == "2999 more down");
+  BOOST_TEST(sms.got[19].title == "2999 more down (site 1, site 2, site 3, …)");
   BOOST_TEST(has(readable("twilio", sms.got[19]), "site 10 is down"));
-  BOOST_TEST(sms.got[29].title == "All 3000 are up again");
+  BOOST_TEST(sms.got[29].title == "All 3000 are up again (site 0, site 1, site 2, …)");
 }
 
 BOOST_AUTO_TEST_CASE(line_14_fifty_outages_are_three_mails) {
@@ -257,7 +259,7 @@ BOOST_AUTO_TEST_CASE(line_14_fifty_outages_are_three_mails) {
         for (size_t i = 1; i < all.size(); ++i)
           BOOST_TEST(has(text, all[i].spec.name + " is down: HTTP 503\r\n"));
         BOOST_TEST(has(text, "https://status.example/alert/"));
-        BOOST_TEST(mail.got.at(2).title == "All 50 are up again");
+        BOOST_TEST(mail.got.at(2).title == "All 50 are up again (site 0, site 1, site 2, …)");
       },
       6);
 }

@@ -12,6 +12,19 @@ BOOST_AUTO_TEST_CASE(answers_that_providers_document_have_their_outcomes) {
   const std::tuple<const char*, uint16_t, const char*, const char*> rows[] = {
       {"slack", 200, "delivered", "ok"},
       {"slack", 200, "refused", "<html>login</html>"},
+      {"slack", 200, "delivered", R"({"ok":true})"},
+      {"slack", 200, "delivered", ""},
+      {"slack", 200, "refused", R"({"ok":false,"error":"invalid_workflow_input"})"},
+      {"slack", 400, "refused", "no_teams_today"},
+      {"mattermost", 200, "delivered", R"({"status":"OK"})"},
+      {"mattermost", 200, "refused", "<!doctype html>"},
+      {"pushover", 400, "gone",
+       R"({"user":"invalid","errors":["user identifier is not a valid user, group, or subscribed user key"],"status":0})"},
+      {"pushover", 400, "gone",
+       R"({"errors":["application token is invalid, see https://pushover.net/api"],"status":0})"},
+      {"telegram", 400, "gone",
+       R"({"ok":false,"description":"Bad Request: message thread not found"})"},
+      {"vonage", 200, "refused", R"({"messages":[{"status":"99","error-text":"2 parts"}]})"},
       {"slack", 404, "gone", "no_service"},
       {"slack", 400, "refused", "invalid_payload"},
       {"slack", 400, "gone", "invalid_token"},
@@ -60,7 +73,7 @@ BOOST_AUTO_TEST_CASE(answers_that_providers_document_have_their_outcomes) {
       {"whatsapp", 400, "later", R"({"error":{"code":130429,"message":"Rate limit hit"}})"},
       {"whatsapp", 401, "gone", R"({"error":{"code":190,"message":"token expired"}})"},
       {"bark", 200, "delivered", R"({"code":200,"message":"success"})"},
-      {"bark", 400, "refused", R"({"code":400,"message":"failed to get device token: x"})"},
+      {"bark", 400, "gone", R"({"code":400,"message":"failed to get device token: x"})"},
       {"apprise", 204, "gone", ""},
       {"apprise", 424, "refused", R"({"error":"x"})"},
       {"apprise", 200, "delivered", ""},
@@ -74,6 +87,11 @@ BOOST_AUTO_TEST_CASE(answers_that_providers_document_have_their_outcomes) {
   for (const auto& [type, status, outcome, body] : rows)
     BOOST_TEST(name_of(judge(built_in().at(type), {status, body}, {}).outcome) == outcome,
                type << ' ' << status << ' ' << body);
+}
+
+BOOST_AUTO_TEST_CASE(a_gateway_that_reports_its_own_trouble_as_4xx_is_asked_again) {
+  BOOST_TEST(!judge(built_in().at("apprise"), {424, R"({"error":"x"})"}, {}).is_sure);
+  BOOST_TEST(!judge(built_in().at("signal"), {400, R"({"error":"Connection lost"})"}, {}).is_sure);
 }
 
 BOOST_AUTO_TEST_CASE(a_wait_is_seconds_or_any_form_of_a_date_and_between_a_second_and_an_hour) {
