@@ -152,7 +152,10 @@ class exchange {
     const bool is_unreached = code == CURLE_COULDNT_RESOLVE_HOST || code == CURLE_COULDNT_CONNECT ||
                               (code == CURLE_OPERATION_TIMEDOUT && !has_connected());
     if (way_.proxy) {
-      const bool is_proxys = is_unreached || code == CURLE_COULDNT_RESOLVE_PROXY ||
+      // tinyproxy resets the connection when it refuses a request whose body it has not read.
+      const bool is_cut_off =
+          code == CURLE_RECV_ERROR || code == CURLE_SEND_ERROR || code == CURLE_GOT_NOTHING;
+      const bool is_proxys = is_unreached || is_cut_off || code == CURLE_COULDNT_RESOLVE_PROXY ||
                              code == CURLE_PROXY || info<long>(CURLINFO_HTTP_CONNECTCODE) >= 300;
       return is_proxys ? proxy_advice() : std::string_view();
     }
