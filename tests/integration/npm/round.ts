@@ -171,6 +171,10 @@ async function channels(api: Api) {
   await done(api.PUT('/api/channels/{id}', {params: {path}, body: {language: 'fr'}}));
   const {notification} = await done(api.POST('/api/channels/{id}/test', {params: {path}, body: {}}));
   expect(/allow_targets/.test(notification.attempts[0].words ?? ''), 'no guard', notification);
+  const {notification: unsaved} = await done(api.POST('/api/channels/test', {
+    body: {type: 'webhook', settings: {url: 'http://localhost:1/'}},
+  }));
+  expect(unsaved.attempts[0].blocked_address !== null, 'no blocked address', unsaved);
   await done(api.GET('/api/notifications'));
   await done(api.POST('/api/notifications/{id}/retry', {params: {path: {id: notification.id}}}));
 
