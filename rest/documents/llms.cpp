@@ -46,6 +46,27 @@ void append(std::string& to, const prose_section& section) {
   }
 }
 
+/// Joins neighbouring list items that say the same of different fields into one item.
+std::string with_joined_fields(std::string_view text) {
+  constexpr std::string_view item = "- `";
+  std::string joined;
+  std::string_view shared;  // What follows the name in the line before; empty unless it is an item.
+  while (!text.empty()) {
+    const auto line = text.substr(0, std::min(text.find('\n'), text.size() - 1) + 1);
+    text.remove_prefix(line.size());
+    const auto rest = line.starts_with(item) ? line.substr(line.find('`', item.size()) + 1)
+                                             : std::string_view();
+    if (!rest.empty() && rest == shared) {
+      joined.resize(joined.size() - rest.size());
+      joined.append(",").append(line.substr(1));
+    } else {
+      joined += line;
+    }
+    shared = rest;
+  }
+  return joined;
+}
+
 /// Writes the reference part.
 class reference_writer {
  public:
@@ -53,7 +74,9 @@ class reference_writer {
                    llms_extent extent)
       : routes_(routes), kinds_(kinds), words_(words), extent_(extent) {}
 
-  std::string take() && { return std::move(out_); }
+  std::string take() && {
+    return extent_ == llms_extent::brief ? with_joined_fields(out_) : std::move(out_);
+  }
 
   void add(const route_group& group, std::span<const route_group> earlier) {
     out_ += heading(std::string(group.name));
@@ -118,9 +141,14 @@ class reference_writer {
     }
   }
 
-  /// A long list of choices is told once.
+  /// A long list of choices is told once. The brief text leaves the ranges of read-only fields, and
+  /// the longest lists of their choices, to the full one.
   std::string told_type(const field& about) {
     constexpr size_t long_list = 12;
+    constexpr size_t longest_list = 30;
+    if (is_bare(about) && (about.type == field_type::integer || about.type == field_type::text ||
+                           about.choices.size() > longest_list))
+      return plain_type(about) + (about.is_nullable ? " or `null`" : "");
     auto text = type_text(about, routes_, words_);
     if (about.type == field_type::boolean && !about.is_nullable) return "boolean";
     constexpr std::string_view needless = "text of ";  // "1 to 200 characters" says it.

@@ -34,7 +34,7 @@ function run(blocks, {email, password}, folder) {
                      .join('');
   const file = path.join(folder, 'examples.sh');
   fs.writeFileSync(file, prelude + script);
-  const done = spawnSync('bash', [file], {cwd: folder, encoding: 'utf8', timeout: 60000});
+  const done = spawnSync('bash', [file], {cwd: folder, encoding: 'utf8', timeout: 60000, maxBuffer: 16 << 20});
   fs.writeFileSync(path.join(folder, 'examples.log'), done.stdout + done.stderr);
   if (done.status !== 0) {
     const last = Number([...done.stderr.matchAll(/^## (\d+)$/gm)].at(-1)?.[1] ?? 0);
