@@ -27,6 +27,7 @@ class scenario : private store_fixture {
     add_channel({.lead = 1}, true);
     for (int step = 0; step < 330; ++step) {
       if (luck_.chance(55)) flip(luck_.one_of(monitors_));
+      if (level_ >= 9 && luck_.chance(10)) report_late_outage();
       if (luck_.chance(45)) deliver();
       if (luck_.chance(12)) report_certificate();
       if (luck_.chance(5)) acknowledge();
@@ -110,6 +111,23 @@ class scenario : private store_fixture {
     if (level_ >= 9) claim.is_probe = luck_.chance(20);
     as_node(claim);
     if (luck_.chance(85)) as_node(reports);
+  }
+
+  void report_late_outage() {
+    const auto subject = stored(luck_.one_of(monitors_));
+    record_late_outage late;
+    late.monitor = subject.id;
+    late.epoch = epoch(1);
+    late.first.monitor = subject.number;
+    late.first.slot = now - luck_.one_of({10s, 100s});
+    late.first.result = check_result::down;
+    late.first.reason = failure_reason::http_status;
+    late.last_slot = now - 3s;
+    if (luck_.chance(80)) late.ended_at = now - 2s;
+    late.failed_checks = 3;
+    late.incident = make_id<incident_id>();
+    late.update = make_id<incident_update_id>();
+    as_node(late);
   }
 
   void report_certificate() {
