@@ -97,10 +97,7 @@ void journal_replication::take_ack(node_id from, const ack_record& record) {
   const auto before = known->second.acked_seq(record.last.epoch);
   if (!known->second.acked(record.last.epoch, record.last.seq)) return;
   counters_.entries_acked += record.last.seq - before;
-  auto& of = shard->second;
-  if (of.row && of.row->owner == from && known->second.acked_seq(of.row->epoch) >= of.owner_lacks)
-    of.owner_lacks = 0;
-  note_durable(of);
+  note_durable(shard->second);
 }
 
 void journal_replication::take_pause(node_id from, const pause_record& record) {

@@ -266,7 +266,8 @@ void journal_replication::add_entries(journal_message& message, node_id to, peer
 
 void journal_replication::note_sent(node_id to, const std::vector<stretch>& taken) {
   for (const auto& one : taken) {
-    auto& known = shards_.at(one.shard).feeds.at(to);
+    auto& of = shards_.at(one.shard);
+    auto& known = of.feeds.at(to);
     if (one.entries == 0) {
       ++counters_.gaps;
       known.wait();
@@ -274,6 +275,8 @@ void journal_replication::note_sent(node_id to, const std::vector<stretch>& take
     }
     known.sent(one.of, one.last_seq);
     counters_.entries_sent += one.entries;
+    // An owner that still lacks some of them says so with its next tails.
+    if (of.row && one.of == of.row->epoch && one.last_seq >= of.owner_lacks) of.owner_lacks = 0;
   }
 }
 
