@@ -1,7 +1,7 @@
 statushive_library(
   rest/daemon
-  HEADERS announcement.hpp cluster_connection.hpp event_log.hpp founding.hpp kept_password.hpp load_meter.hpp logging.hpp loss_log.hpp node.hpp notifying.hpp options.hpp own_troubles.hpp service_manager.hpp stall_watch.hpp usage.hpp version.hpp
-  SOURCES announcement.cpp cluster_connection.cpp event_log.cpp founding.cpp kept_password.cpp load_meter.cpp logging.cpp loss_log.cpp node.cpp notifying.cpp options.cpp own_troubles.cpp
+  HEADERS announcement.hpp cluster_connection.hpp duplicate_troubles.hpp event_log.hpp founding.hpp kept_password.hpp load_meter.hpp logging.hpp loss_log.hpp node.hpp notifying.hpp options.hpp own_troubles.hpp service_manager.hpp stall_watch.hpp usage.hpp version.hpp
+  SOURCES announcement.cpp cluster_connection.cpp duplicate_troubles.cpp event_log.cpp founding.cpp kept_password.cpp load_meter.cpp logging.cpp loss_log.cpp node.cpp notifying.cpp options.cpp own_troubles.cpp
           service_manager.cpp stall_watch.cpp usage.cpp
   APART cluster_connection.cpp node.cpp
   PUBLIC

@@ -20,6 +20,7 @@
 #include "cluster/placement/steward.hpp"
 #include "cluster/replication/replicator.hpp"
 #include "proto/vocabulary/worker.hpp"
+#include "rest/daemon/duplicate_troubles.hpp"
 #include "storage/store/cluster/member_store.hpp"
 #include "storage/store/cluster/shard_store.hpp"
 
@@ -34,14 +35,6 @@ constexpr std::chrono::seconds hand_over_patience{5};
 constexpr std::chrono::seconds answer_patience{1};
 constexpr std::chrono::seconds refill_patience{20};
 constexpr std::chrono::milliseconds refill_poll{10};
-
-constexpr const char* duplicate_remedy =
-    "stop the copy; to add it as a node, give it an empty data directory and a join token";
-
-cluster::node_trouble duplicate_trouble(const cluster::link::peer_statistics& peer) {
-  return {"runs twice: a copy with the same identity at " + peer.duplicate_at + " is refused",
-          duplicate_remedy};
-}
 
 void log_line(const std::string& line) {
   spdlog::info("{}", line);
@@ -162,12 +155,12 @@ class cluster_connection::state {
     const auto peers = links();
     const auto refusing =
         std::ranges::find_if(peers, &cluster::link::peer_statistics::refuses_as_duplicate);
-    if (refusing != peers.end()) {
-      own.push_back({"runs twice: " + name_of(refusing->id) +
-                         " is connected to another process with its identity, and refuses the one "
-                         "at " +
-                         address(),
-                     duplicate_remedy});
+    if (refusing != peers.end())
+      own.push_back(is_refused_as_duplicate(name_of(refusing->id), address()));
+    const auto leader = control_.load()->status().leader;
+    for (const auto& peer : peers) {
+      if (peer.id == leader && !peer.duplicate_at.empty())
+        own.push_back(sees_duplicate_of_leader(peer.duplicate_at));
     }
     steward_->report(std::move(own));
     log_duplicates(peers);
@@ -176,8 +169,9 @@ class cluster_connection::state {
 
   [[nodiscard]] std::map<node_id, cluster::node_troubles> troubles() const {
     auto all = steward_->troubles();
+    if (control_.load()->status().leader == self_) attribute_duplicate(all, self_);
     for (const auto& peer : links()) {
-      if (!peer.duplicate_at.empty()) all[peer.id].push_back(duplicate_trouble(peer));
+      if (!peer.duplicate_at.empty()) all[peer.id].push_back(has_duplicate(peer.duplicate_at));
     }
     return all;
   }
@@ -299,7 +293,7 @@ class cluster_connection::state {
       if (peer.duplicate_at.empty()) continue;
       duplicated_.insert(peer.id);
       if (before.contains(peer.id)) continue;
-      const auto trouble = duplicate_trouble(peer);
+      const auto trouble = has_duplicate(peer.duplicate_at);
       spdlog::warn("{} {}; {}", name_of(peer.id), trouble.what, trouble.remedy);
     }
   }
