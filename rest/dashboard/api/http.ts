@@ -12,6 +12,8 @@ interface Said {
   error_description?: string;
   hint?: string;
   field?: string;
+  /** Of a channel's test: the address that the guard refused. */
+  blocked_address?: string;
 }
 
 /** An error of the API; with the code `unreachable`, that none answered. */

@@ -22,6 +22,10 @@ interface FormProps<T> extends Editing<T> {
 export function RouteForm<T>({first, but = [], verb = w.save, ...editing}: FormProps<T>): VNode {
   const editor = useEditor(editing);
   const others = [...but, ...(first ?? [])];
+  // The form that holds `allow_targets` gets the address itself: a change behind its back would be a conflict.
+  const allowed = editor.values.allow_targets as string[] | undefined;
+  const allow =
+    allowed && ((address: string): void => editor.set({allow_targets: [...new Set([...allowed, address])]}));
   return (
     <Loaded from={editor.loaded}>
       {() => (
@@ -35,7 +39,9 @@ export function RouteForm<T>({first, but = [], verb = w.save, ...editing}: FormP
               </div>
             </details>
           )}
-          <Submit of={editor}>{verb}</Submit>
+          <Submit of={editor} allow={allow}>
+            {verb}
+          </Submit>
           <Conflict of={editor} />
         </Form>
       )}

@@ -15,6 +15,8 @@ export interface Editing<T> {
   start?: Values;
   /** Makes the body of what was changed. */
   finish?: (changes: Values) => Values;
+  /** Runs before each attempt to save. If it fails, nothing is saved. */
+  prepare?: () => Promise<unknown>;
   /** What was typed outlasts a look at another screen. */
   isKept?: boolean;
   done: (saved: T) => unknown;
@@ -47,7 +49,7 @@ async function versionIn(response: Response): Promise<Version> {
 }
 
 /** Sends only what was changed, and only if nobody changed the resource since the first key was typed. */
-export function useEditor<T = Values>({route, id = '', start, finish, isKept, done}: Editing<T>): Editor {
+export function useEditor<T = Values>({route, id = '', start, finish, prepare, isKept, done}: Editing<T>): Editor {
   const [method = '', path = ''] = route.replace(':id', id).split(' ');
   const read = async (): Promise<Version> => (method === 'PUT' ? versionIn(await request('get', path)) : {values: {}});
   const loaded = useAsked(path, () => Promise.all([fieldsOf(route), read()]), {every: 0});
@@ -64,6 +66,7 @@ export function useEditor<T = Values>({route, id = '', start, finish, isKept, do
   };
   const submission = useSubmission(async () => {
     setConflict(false);
+    await prepare?.();
     try {
       const saved = await versionIn(
         await write(method, path, finish?.(changes) ?? changes, (isConflict ? newer : base)?.revision),

@@ -2,6 +2,7 @@ import type {ComponentChildren, VNode} from 'preact';
 import {useEffect, useRef, useState} from 'preact/hooks';
 
 import {asFailure, type Failure} from '../api/http';
+import {allowTarget} from '../parts/allow';
 import {Failed} from '../parts/loaded';
 
 export interface Submission {
@@ -58,16 +59,19 @@ export function Submit({
   of,
   isOff,
   beside,
+  allow = (address): Promise<void> => allowTarget(address).then(of.submit),
   children,
 }: {
   of: Submission;
   isOff?: boolean;
   beside?: ComponentChildren;
+  /** What the button does that opens an address which the guard refused. */
+  allow?: (address: string) => unknown;
   children: ComponentChildren;
 }): VNode {
   return (
     <>
-      {of.failure && <Failed failure={of.failure} />}
+      {of.failure && <Failed failure={of.failure} allow={allow} />}
       <div class="actions">
         <button class="button main" aria-disabled={of.isBusy || isOff}>
           {children}

@@ -1,5 +1,5 @@
 import {Trash} from 'lucide';
-import type {VNode} from 'preact';
+import type {ComponentChildren, VNode} from 'preact';
 import {useState} from 'preact/hooks';
 
 import {Form, Submit, useSubmission} from '../forms/form';
@@ -13,6 +13,8 @@ interface Deed {
   name: string;
   /** What will be lost. */
   loss: string;
+  /** More about the consequences. It is drawn only while the question is open. */
+  children?: ComponentChildren;
   act: () => Promise<unknown>;
 }
 
@@ -23,7 +25,7 @@ const letters = (text: string): string =>
     .toLowerCase()
     .replace(/[^\p{L}\p{N}]/gu, '');
 
-function Question({verb, name, loss, act, close}: Deed & {close: () => void}): VNode {
+function Question({verb, name, loss, children, act, close}: Deed & {close: () => void}): VNode {
   const [typed, setTyped] = useState('');
   const submission = useSubmission(() => act().then(close));
   const isMeant = letters(typed) === letters(name);
@@ -31,6 +33,7 @@ function Question({verb, name, loss, act, close}: Deed & {close: () => void}): V
     <Dialog title={w.labelled(verb, isolated(name))} close={close}>
       <Form of={submission} isOff={!isMeant}>
         <p>{loss}</p>
+        {children}
         <label class="field">
           {w.typeName}
           <input autofocus autocomplete="off" onInput={(event) => setTyped(event.currentTarget.value)} />

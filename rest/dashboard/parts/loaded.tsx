@@ -4,30 +4,46 @@ import type {Failure} from '../api/http';
 import type {Asked} from '../api/use_api';
 import {connection} from '../live/connection';
 import {w} from '../words/current';
+import {blockedAddressIn, withoutCommands} from '../words/hints';
+import {Allow} from './allow';
 import {Button} from './controls';
 import {Text} from './text';
 
+interface FailedProps {
+  failure: Failure;
+  again?: () => void;
+  /** Opens an address that the guard refused, and tries again. */
+  allow?: (address: string) => unknown;
+}
+
 /** Our sentence for its code, then the node's own, which names field, value and range. */
-export function Failed({failure, again}: {failure: Failure; again?: () => void}): VNode {
-  const sentences: Record<string, string> = w.errors;
+export function Failed({failure, again, allow}: FailedProps): VNode {
+  const texts = [failure.message, failure.said.hint ?? ''];
+  // What a provider wrote is not searched for an address: it could name any.
+  const blocked =
+    failure.code === 'test_failed' ? failure.said.blocked_address : blockedAddressIn(failure.said.hint ?? '');
+  const sentences: Record<string, string> = {...w.errors, ...(blocked && {invalid_field: w.reasons.blocked_address})};
   return (
     <div class="failed" role="alert">
       <div class="grows">
         <b>{sentences[failure.code] ?? (failure.status >= 500 ? w.errors.internal : w.refused)}</b>
-        {[failure.message, failure.said.hint].map(
-          (said) =>
-            said && (
-              <p lang="en">
-                <Text of={said} />
-              </p>
-            ),
-        )}
+        {texts
+          .map((one) => (blocked ? withoutCommands(one) : one))
+          .map(
+            (said) =>
+              said && (
+                <p lang="en">
+                  <Text of={said} />
+                </p>
+              ),
+          )}
         {failure.status >= 500 && failure.requestId && (
           <p class="small">
             {w.requestId} <code class="whole">{failure.requestId}</code>
           </p>
         )}
       </div>
+      <Allow said={texts.join(' ')} address={blocked} allow={allow} />
       {again && <Button act={again}>{w.tryAgain}</Button>}
     </div>
   );

@@ -6,21 +6,26 @@ import {send} from '../../api/client';
 import {mayWrite} from '../../api/session';
 import type {Schemas, State} from '../../api/types';
 import {useApi} from '../../api/use_api';
+import {Allow, allowTarget} from '../../parts/allow';
 import {Choice, IconButton} from '../../parts/controls';
+import {Problems, problemsIn, useCoverage} from '../../parts/coverage';
 import {Dialog} from '../../parts/dialog';
 import {Delete} from '../../parts/grave';
 import {Card, Head, Titled} from '../../parts/layout';
 import {Loaded} from '../../parts/loaded';
 import {Mark} from '../../parts/marks';
-import {say} from '../../parts/notices';
+import {complain, say} from '../../parts/notices';
 import {Opener} from '../../parts/opener';
 import {Paged, usePaging} from '../../parts/paged';
 import {Text, When} from '../../parts/text';
 import {w} from '../../words/current';
 import {isolated, took} from '../../words/format';
-import {ChannelForm, testChannel} from './channel_form';
+import {withoutCommands} from '../../words/hints';
+import {ChannelForm, NewChannel, Warnings} from './channel_form';
+import {testChannel} from './channel_test';
+import {Preview} from './preview';
+import type {Channel} from './routing';
 import {Rules} from './rules';
-import type {Channel} from './told';
 
 type Sent = Schemas['Notification'];
 
@@ -39,24 +44,34 @@ const formFor =
       close();
       again();
     };
+    // Saving clears the channel's last failure, so settings that have just failed a test are tested again.
+    const saved = ({id}: Channel, hasTestFailed: boolean): void => {
+      done();
+      if (hasTestFailed) testChannel({id}).then(say, complain).finally(again);
+    };
     return (
       <Dialog title={title} close={done}>
-        <ChannelForm stored={stored} done={done} />
+        {stored ? <ChannelForm stored={stored} done={saved} /> : <NewChannel done={done} />}
       </Dialog>
     );
   };
 
-function ChannelLine({channel, again}: {channel: Channel; again: () => void}): VNode {
+function ChannelLine({channel, isFailing, again}: {channel: Channel; isFailing: boolean; again: () => void}): VNode {
   const {id, name, broken, active} = channel;
-  const latest = useApi('/api/notifications', {channel_id: id, limit: 1}, {every: 0, after: channel}).data
-    ?.notifications[0];
+  const recent = useApi('/api/notifications', {channel_id: id, limit: 10}, {every: 0, after: channel}).data
+    ?.notifications;
+  const latest = recent?.[0];
+  // The newest messages may wait behind the one that was tried.
+  const attempt = recent?.find(({attempts}) => attempts.length > 0)?.attempts.at(-1);
   const editing = w.labelled(w.edit, isolated(name));
+  const test = (): Promise<void> => testChannel({id}).then(say).finally(again);
   return (
     <li>
-      <Mark state={broken ? 'down' : !active ? 'paused' : latest ? marks[latest.state] : 'unknown'} />
+      <Mark state={!active ? 'paused' : broken || isFailing ? 'down' : latest ? marks[latest.state] : 'unknown'} />
       <Titled title={<Text of={name} />}>
         {channel.type}
-        {latest && (
+        {!active && ` · ${w.turnedOff}`}
+        {active && latest && (
           <>
             {' '}
             · {w.deliveries[latest.state]}, <When at={latest.created_at} />
@@ -65,25 +80,29 @@ function ChannelLine({channel, again}: {channel: Channel; again: () => void}): V
         {broken && (
           <>
             {' '}
-            · <Text of={broken} />
+            · <Text of={withoutCommands(broken)} />
           </>
         )}
       </Titled>
       {mayWrite.value && (
         <>
-          <IconButton
-            icon={Send}
-            label={w.labelled(w.sendTest, isolated(name))}
-            act={() => testChannel(id).then(say).finally(again)}
-          />
+          <IconButton icon={Send} label={w.labelled(w.sendTest, isolated(name))} act={test} />
           <Opener look="bare" icon={Pencil} label={editing} opens={formFor(editing, again, channel)} />
-          <Delete
-            name={name}
-            loss={w.lossOfChannel}
-            act={() => send('delete', '/api/channels/{id}', {id}).then(again)}
-          />
+          <Delete name={name} loss={w.lossOfChannel} act={() => send('delete', '/api/channels/{id}', {id}).then(again)}>
+            <Preview routing={(saved) => ({...saved, channels: saved.channels.filter((one) => one.id !== id)})} />
+          </Delete>
         </>
       )}
+      <div class="remarks">
+        <Warnings of={channel} />
+        {isFailing && (
+          <Allow
+            said={attempt?.words ?? ''}
+            address={attempt?.blocked_address}
+            allow={(address) => allowTarget(address).then(test)}
+          />
+        )}
+      </div>
     </li>
   );
 }
@@ -110,7 +129,13 @@ function Deliveries({after}: {after: unknown}): VNode {
                 {one.state !== 'accepted' && <Mark state={marks[one.state]} isSaid />}
                 <Titled title={<Text of={one.title} />}>
                   <Text of={one.channel_name} /> · {w.deliveries[one.state]} ·{' '}
-                  <Text of={one.latency_ms === null ? (one.attempts.at(-1)?.words ?? '–') : took(one.latency_ms)} />
+                  <Text
+                    of={
+                      one.latency_ms === null
+                        ? withoutCommands(one.attempts.at(-1)?.words ?? '–')
+                        : took(one.latency_ms)
+                    }
+                  />
                 </Titled>
                 {mayWrite.value && (one.state === 'failed' || one.state === 'waiting') && (
                   <IconButton
@@ -136,28 +161,43 @@ export function Alerts(): VNode {
   const {offset, limit} = paging.page;
   // An account has no more channels than this, and rules need the names of all.
   const asked = useApi('/api/channels', {limit: 100});
+  const coverage = useCoverage();
+  const failing = new Set(coverage.data?.coverage.failing_channels.map(({id}) => id));
+  const again = (): void => {
+    asked.again();
+    coverage.again();
+  };
   return (
     <>
       <Head title={w.alerts}>
         {mayWrite.value && (
-          <Opener look="main" icon={Plus} opens={formFor(w.newChannel, asked.again)}>
+          <Opener look="main" icon={Plus} opens={formFor(w.newChannel, again)}>
             {w.newChannel}
           </Opener>
         )}
       </Head>
+      <Loaded from={coverage}>
+        {(report) =>
+          problemsIn(report).length > 0 && (
+            <Card title={w.needsAttention}>
+              <Problems of={problemsIn(report)} />
+            </Card>
+          )
+        }
+      </Loaded>
       <div class="pairs">
         <Card isFlush title={w.channels}>
           <Loaded from={asked}>
             {({channels}) => (
               <Paged by={paging} total={channels.length} empty={w.noChannels}>
                 {channels.slice(offset, offset + limit).map((one) => (
-                  <ChannelLine key={one.id} channel={one} again={asked.again} />
+                  <ChannelLine key={one.id} channel={one} isFailing={failing.has(one.id)} again={again} />
                 ))}
               </Paged>
             )}
           </Loaded>
         </Card>
-        <Rules channels={asked.data?.channels ?? []} />
+        <Rules channels={asked.data?.channels ?? []} changed={coverage.again} />
       </div>
       <Deliveries after={asked.data} />
     </>

@@ -11,7 +11,7 @@ import {Link} from '../../parts/controls';
 import {Head} from '../../parts/layout';
 import {Troubles} from '../../parts/troubles';
 import {w} from '../../words/current';
-import {ChannelForm} from '../alerts/channel_form';
+import {NewChannel} from '../alerts/channel_form';
 import {nameFor, TargetField, urlOf} from '../monitors/draft';
 import {Trial} from '../monitors/trial';
 import {Credentials, Login, Sheet} from './login';
@@ -52,7 +52,7 @@ export function Welcome(): VNode {
       {made && (
         <>
           <Troubles rows={rowsWith([made.id])} most={1} />
-          <ChannelForm done={() => go('/')} />
+          <NewChannel done={() => go('/')} />
         </>
       )}
       <Link to="/" class="button subtle">

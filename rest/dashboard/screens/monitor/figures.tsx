@@ -13,6 +13,7 @@ import {Lasting, Prose, Text, When} from '../../parts/text';
 import {w, wordFor} from '../../words/current';
 import {count, lasting, percent, took} from '../../words/format';
 import {titleOf} from '../incidents/title';
+import {Recipients} from './recipients';
 
 type Stats = Schemas['Stats'];
 
@@ -99,6 +100,7 @@ export function Figures({monitor, stats}: {monitor: Monitor; stats: Asked<Stats[
   return (
     <div class="stack">
       {monitor.type === 'push' && mayWrite.value && <PushAddress {...monitor} />}
+      <Recipients monitor={monitor} />
       <Card title={w.uptime}>
         <Loaded from={stats}>{(all) => <Facts of={all.map(uptimeOf)} />}</Loaded>
       </Card>

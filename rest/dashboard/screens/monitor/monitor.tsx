@@ -9,7 +9,7 @@ import {openIncidents, rowsById} from '../../live/fleet';
 import {rowOf, shortTarget} from '../../live/rows';
 import {Button, Link} from '../../parts/controls';
 import {Dialog} from '../../parts/dialog';
-import {Head} from '../../parts/layout';
+import {Card, Head} from '../../parts/layout';
 import {Loaded} from '../../parts/loaded';
 import {Icon} from '../../parts/marks';
 import {Opener} from '../../parts/opener';
@@ -120,6 +120,13 @@ function Details({monitor}: {monitor: Monitor}): VNode {
         )}
       </Head>
       <Verdict monitor={monitor} />
+      {monitor.description && (
+        <Card>
+          <p class="said">
+            <Text of={monitor.description} />
+          </p>
+        </Card>
+      )}
       <div class="columns">
         <div class="stack">
           <ResponseTimes monitor={monitor} stats={stats.data} />

@@ -10,9 +10,11 @@ import {Dialog} from '../../parts/dialog';
 import {Loaded} from '../../parts/loaded';
 import {say} from '../../parts/notices';
 import {w, wordFor} from '../../words/current';
+import {Preview} from '../alerts/preview';
 import {changeAll} from './changing';
 
 const notForMany = ['name', 'type', 'url', 'active', 'expected_status'];
+const readByRules = ['tags', 'incident_severity'];
 
 /** Gives one field of many monitors the same value. */
 export function BulkEditor({ids, close, done}: {ids: string[]; close: () => void; done: () => void}): VNode {
@@ -43,6 +45,7 @@ export function BulkEditor({ids, close, done}: {ids: string[]; close: () => void
                 .map((one) => [one.name, wordFor(w.fields, one.name)])}
             />
             {about && <Field key={name} about={about} value={value} set={setTyped} />}
+            {readByRules.includes(name) && <Preview change={{ids, set: {[name]: value ?? about?.default}}} />}
             <Submit of={submission}>{w.replaceInAll}</Submit>
           </Form>
         )}

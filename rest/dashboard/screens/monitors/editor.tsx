@@ -16,31 +16,42 @@ import {Card, Head} from '../../parts/layout';
 import {Loaded} from '../../parts/loaded';
 import {w} from '../../words/current';
 import {exactly, isolated, listed} from '../../words/format';
-import {toldOf} from '../alerts/told';
+import {Unalerted, useRouting} from '../alerts/preview';
+import {recipientsOf} from '../alerts/routing';
 import {foreignFields, nameFor, TargetField, trialOf, TypeField, urlOf} from './draft';
 import {Trial} from './trial';
 
 /** What the settings amount to, in words. */
 function Consequences({values, interval}: {values: Values; interval: number}): VNode {
-  const channels = useApi('/api/channels', {limit: 100}).data?.channels;
-  const rules = useApi('/api/notification-rules', {limit: 100}).data?.notification_rules;
-  const told = channels && rules && toldOf(values as Monitor, channels, rules);
+  const routing = useRouting();
+  const {id = '', active, incident_severity} = values as Monitor;
+  const tags = (values as Partial<Monitor>).tags ?? [];
+  const recipients = routing.data && recipientsOf({id, tags, incident_severity}, routing.data);
+  const change = {
+    ids: [id],
+    set: {name: String(values.name || nameFor(values) || w.newMonitor), tags, active, incident_severity},
+  };
   const retries = Number(values.retries) || 0;
   // As retry_interval_of in proto/model/monitor.cpp.
   const apart =
     Number(values.retry_interval_seconds) || Math.max(1, Math.min(60, Math.floor(interval / (retries + 1))));
   return (
-    <p class="hint" role="status">
-      <span>
-        {retries > 0 ? w.downAfter(retries + 1, exactly(retries * apart)) : w.downAtOnce}{' '}
-        {Number(values.confirm) > 0 && w.secondLook}{' '}
-        {told && (
-          <Link to="/alerts">
-            {told.length > 0 ? w.whoIsTold(listed(told.map(({name}) => isolated(name)))) : w.nobodyIsTold}
-          </Link>
-        )}
-      </span>
-    </p>
+    <>
+      <p class="hint" role="status">
+        <span>
+          {retries > 0 ? w.downAfter(retries + 1, exactly(retries * apart)) : w.downAtOnce}{' '}
+          {Number(values.confirm) > 0 && w.secondLook}{' '}
+          {recipients && (
+            <Link to="/alerts">
+              {recipients.length > 0
+                ? w.alertGoesTo(listed(recipients.map(({name}) => isolated(name))))
+                : w.nobodyIsAlerted}
+            </Link>
+          )}
+        </span>
+      </p>
+      <Loaded from={routing}>{(saved) => <Unalerted routing={saved} change={change} />}</Loaded>
+    </>
   );
 }
 
@@ -73,7 +84,7 @@ function Settings({of, isNew, back}: {of: Editor; isNew: boolean; back: string})
         value={interval}
         set={(to) => of.set({interval_seconds: to})}
       />
-      <Fields of={of} only={['tags']} />
+      <Fields of={of} only={['tags', 'description']} />
       <details open={/^(push|dns):/.test(urlOf(of.values))}>
         <summary>{w.requestMore}</summary>
         <div class="pairs">
@@ -83,7 +94,7 @@ function Settings({of, isNew, back}: {of: Editor; isNew: boolean; back: string})
       <details>
         <summary>{w.monitorMore}</summary>
         <div class="pairs">
-          <Fields of={of} but={['url', 'name', 'tags', ...foreign, ...ofType]} />
+          <Fields of={of} but={['url', 'name', 'tags', 'description', ...foreign, ...ofType]} />
         </div>
       </details>
       <Consequences values={of.values} interval={interval} />

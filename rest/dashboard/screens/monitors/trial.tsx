@@ -1,13 +1,13 @@
 import type {VNode} from 'preact';
 import {useState} from 'preact/hooks';
 
-import {get, request, write} from '../../api/client';
-import {isAdmin} from '../../api/session';
+import {request} from '../../api/client';
 import type {Answer} from '../../api/types';
 import {useAsked, useSettled} from '../../api/use_api';
 import {Phases} from '../../charts/phases';
 import type {Values} from '../../forms/description';
 import {hostOf} from '../../live/rows';
+import {Allow, allowTarget} from '../../parts/allow';
 import {Button} from '../../parts/controls';
 import {Facts} from '../../parts/layout';
 import {Failed} from '../../parts/loaded';
@@ -16,24 +16,12 @@ import {Said} from '../../parts/said';
 import {Text} from '../../parts/text';
 import {w, wordFor} from '../../words/current';
 import {took} from '../../words/format';
+import {blockedAddressIn} from '../../words/hints';
 
 type Checks = Answer<'post', '/api/checks'>['checks'];
 
 const typingMs = 700;
 const hiddenSecret = '********';
-
-/** Most who host a monitor themselves begin with a machine of their own. */
-function Allow({hint = '', again}: {hint?: string; again: () => void}): VNode | null {
-  const address = /(?:allow_targets (?:\S*,)?|resolves to )([\da-f.:]+)/.exec(hint)?.[1];
-  // Those that hand out a machine's credentials are not opened by a click.
-  if (!address || hint.includes('cloud metadata') || !isAdmin.value) return null;
-  const allow = async (): Promise<void> => {
-    const {settings} = await get('/api/cluster/settings', {});
-    await write('put', '/api/cluster/settings', {allow_targets: [...settings.allow_targets, address]});
-    again();
-  };
-  return <Button act={allow}>{w.allowTarget(address)}</Button>;
-}
 
 export function Outcome({checks, again}: {checks: Checks; again: () => void}): VNode | null {
   const best = ['up', 'degraded', 'down', 'no_data'].flatMap((state) => checks.filter((one) => one.state === state))[0];
@@ -52,7 +40,13 @@ export function Outcome({checks, again}: {checks: Checks; again: () => void}): V
           <Said of={best.message} />
         </p>
       )}
-      {best.reason === 'blocked_address' && <Allow hint={best.message ?? ''} again={again} />}
+      {best.reason === 'blocked_address' && (
+        <Allow
+          address={blockedAddressIn(best.message ?? '')}
+          said={best.message ?? ''}
+          allow={(address) => allowTarget(address).then(again)}
+        />
+      )}
       <ul class="seen">
         {checks.map((one) => (
           <li class="line">
@@ -77,13 +71,7 @@ function Tried({body}: {body: string}): VNode {
   const ask = async (): Promise<{checks: Checks}> =>
     (await (await request('post', '/api/checks', {body: JSON.parse(body)})).json()) as {checks: Checks};
   const {data, failure, again} = useAsked(body, ask, {every: 0});
-  if (failure)
-    return (
-      <>
-        <Failed failure={failure} />
-        <Allow hint={failure.said.hint} again={again} />
-      </>
-    );
+  if (failure) return <Failed failure={failure} allow={(address) => allowTarget(address).then(again)} />;
   return data ? <Outcome checks={data.checks} again={again} /> : <Trying />;
 }
 

@@ -1,17 +1,19 @@
 import {ChevronRight, Lock, Plus} from 'lucide';
-import type {VNode} from 'preact';
+import type {ComponentChildren, VNode} from 'preact';
 
 import {get} from '../../api/client';
 import {isAdmin, mayWrite} from '../../api/session';
 import {useApi, useAsked} from '../../api/use_api';
 import {Lanes} from '../../charts/lanes';
+import {connection} from '../../live/connection';
 import {inState, isLoaded, leftOut, news, openIncidents, rows, rowsById} from '../../live/fleet';
 import {worstFirst} from '../../live/rows';
 import {stormsOf} from '../../live/storms';
 import {Link} from '../../parts/controls';
+import {type Problem, Problems, problemsIn, useCoverage} from '../../parts/coverage';
 import {Card, Empty, Head, Titled} from '../../parts/layout';
-import {Loaded, Loading} from '../../parts/loaded';
-import {Icon, Mark} from '../../parts/marks';
+import {Failed, Loaded, Loading} from '../../parts/loaded';
+import {Icon} from '../../parts/marks';
 import {Text} from '../../parts/text';
 import {Troubles} from '../../parts/troubles';
 import {w} from '../../words/current';
@@ -22,16 +24,30 @@ import {verdict} from './verdict';
 
 const stormsMax = 4;
 
-/** What is wrong with StatusHive itself: address and sentence. */
-async function ownTroubles(): Promise<[string, string][]> {
-  const {channels} = await get('/api/channels', {limit: 100});
-  const found = channels
-    .filter((one) => one.broken)
-    .map((one): [string, string] => ['/alerts', w.channelBroken(isolated(one.name))]);
-  if (!channels.some((one) => one.active && !one.status_page_id)) found.push(['/alerts', w.nobodyIsTold]);
-  if (isAdmin.value && !(await get('/api/cluster/health', {})).health.is_healthy)
-    found.push(['/cluster', w.clusterUnwell]);
-  return found;
+async function clusterProblems(): Promise<Problem[]> {
+  const health = isAdmin.value ? (await get('/api/cluster/health', {})).health : undefined;
+  return health?.is_healthy === false
+    ? [{title: w.clusterUnwell, detail: isolated(health.reasons[0] ?? ''), to: '/cluster'}]
+    : [];
+}
+
+/** What is wrong with StatusHive itself. `children` show only when it is known that nothing is. */
+function OwnProblems({children}: {children?: ComponentChildren}): VNode {
+  const coverage = useCoverage();
+  const cluster = useAsked('', clusterProblems);
+  const problems = [...(coverage.data ? problemsIn(coverage.data) : []), ...(cluster.data ?? [])];
+  const unknown = [coverage, cluster].find(({data, failure}) => !data || failure);
+  return (
+    <>
+      {problems.length > 0 && (
+        <Card title={w.needsAttention}>
+          <Problems of={problems} isLinked />
+        </Card>
+      )}
+      {unknown?.failure && connection.value !== 'cut' && <Failed failure={unknown.failure} again={unknown.again} />}
+      {problems.length === 0 && !unknown && children}
+    </>
+  );
 }
 
 function Watchlist(): VNode | null {
@@ -39,8 +55,7 @@ function Watchlist(): VNode | null {
     (row) => row.state === 'degraded' || row.state === 'unknown' || (row.isStale && row.state === 'up'),
   );
   const ending = rows.value.filter((row) => row.certificateEnd).slice(0, 3);
-  const own = useAsked('', ownTroubles).data ?? [];
-  if (unwell.length + ending.length + own.length === 0) return null;
+  if (unwell.length + ending.length === 0) return null;
   return (
     <Card title={w.keepAnEye}>
       <Troubles rows={unwell} most={4} />
@@ -50,15 +65,6 @@ function Watchlist(): VNode | null {
             <Link to={`/monitors/${row.id}`}>
               <Icon of={Lock} />
               <Titled title={<Text of={row.name} />}>{w.certificateEnds(date(row.certificateEnd ?? 0))}</Titled>
-            </Link>
-          </li>
-        ))}
-        {own.map(([to, says]) => (
-          <li>
-            <Link to={to}>
-              <Mark state="degraded" isSaid />
-              <span class="grows">{says}</span>
-              <Icon of={ChevronRight} />
             </Link>
           </li>
         ))}
@@ -86,11 +92,13 @@ function Outages(): VNode {
           <Troubles rows={others} most={5} />
         </Card>
       )}
-      {storms.length + others.length === 0 && (
-        <Card title={w.nothingToDo}>
-          <p class="quiet">{w.noOpenIncident}</p>
-        </Card>
-      )}
+      <OwnProblems>
+        {storms.length + others.length === 0 && (
+          <Card title={w.nothingToDo}>
+            <p class="quiet">{w.noOpenIncident}</p>
+          </Card>
+        )}
+      </OwnProblems>
     </div>
   );
 }
@@ -123,6 +131,7 @@ export function Now(): VNode {
     return (
       <>
         <Head title={w.nothingWatched} />
+        <OwnProblems />
         <Card>
           <Empty says={w.noMonitors}>
             <NewMonitor />

@@ -5,6 +5,7 @@ import {now} from '../../live/connection';
 import {inState, isLoaded, rows} from '../../live/fleet';
 import {usePulses} from '../../live/pulses';
 import {Link} from '../../parts/controls';
+import {problemsIn, useCoverage} from '../../parts/coverage';
 import {Head} from '../../parts/layout';
 import {Loading} from '../../parts/loaded';
 import {Lasting, Text} from '../../parts/text';
@@ -40,7 +41,9 @@ function FirstDown(): VNode {
 
 /** For a screen across the room: nothing but state, as large as it goes. */
 export function Wall(): VNode {
+  const report = useCoverage().data;
   if (!isLoaded.value) return <Loading />;
+  const problems = report && problemsIn(report).slice(0, 3);
   const all = groupsOf(rows.value).flatMap(([, group]) => group);
   const perCell = Math.max(1, Math.ceil(all.length / cellsMax));
   const states = Array.from({length: Math.ceil(all.length / perCell)}, (_, at) =>
@@ -48,7 +51,9 @@ export function Wall(): VNode {
   );
   return (
     <div class="wall">
-      <Head {...verdict()}>
+      <Head
+        {...verdict()}
+        below={problems?.length ? problems.map(({title}) => <span class="toned degraded">{title}</span>) : undefined}>
         <Clock />
       </Head>
       <FirstDown />
