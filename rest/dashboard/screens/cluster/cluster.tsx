@@ -6,13 +6,15 @@ import {get, send} from '../../api/client';
 import {isAdmin} from '../../api/session';
 import type {Schemas, State} from '../../api/types';
 import {useApi, useAsked} from '../../api/use_api';
-import {Button} from '../../parts/controls';
+import {language} from '../../frame/preferences';
+import {Button, Link} from '../../parts/controls';
 import {Card, Facts, Head} from '../../parts/layout';
 import {Loaded} from '../../parts/loaded';
 import {Secret} from '../../parts/secret';
 import {Prose, Text, When} from '../../parts/text';
 import {w} from '../../words/current';
 import {bytes, count} from '../../words/format';
+import {withoutCommands} from '../../words/hints';
 import {Audit} from '../settings/audit';
 import {isFilling, type Member, NodeCard} from './node';
 
@@ -128,16 +130,21 @@ function Nodes(): VNode {
           </Head>
           {health.reasons.length > 0 && (
             <section class="verdict degraded" lang="en">
-              <div>
+              <div class="grows">
                 {health.reasons.map((reason) => (
                   <h2>
                     <Text of={reason} />
                   </h2>
                 ))}
                 <p>
-                  <Prose of={health.next_step ?? ''} />
+                  <Prose of={withoutCommands(health.next_step ?? '')} />
                 </p>
               </div>
+              {health.next_step?.includes('allow_targets') && (
+                <Link to="/settings/cluster" class="button">
+                  <span lang={language.value}>{w.fields.allow_targets}</span>
+                </Link>
+              )}
             </section>
           )}
           {members.length < 3 && <p class="verdict unknown">{w.needsThree}</p>}
@@ -155,6 +162,7 @@ function Nodes(): VNode {
                 key={node.id}
                 node={node}
                 load={loads?.find((one) => one.member_id === node.id)}
+                reasons={health.reasons}
                 isAlone={members.length === 1}
                 again={asked.again}
               />

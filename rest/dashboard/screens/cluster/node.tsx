@@ -27,21 +27,26 @@ function Disk({load}: {load: Schemas['Load']}): VNode {
 export function NodeCard({
   node,
   load,
+  reasons,
   isAlone,
   again,
 }: {
   node: Member;
   load?: Schemas['Load'];
+  /** Why the cluster is unhealthy. The card shows those that are about its node. */
+  reasons: readonly string[];
   isAlone: boolean;
   again: () => void;
 }): VNode {
   const act = (verb: 'drain' | 'resume' | 'remove') => (): Promise<void> =>
     send('post', `/api/cluster/members/{member}/${verb}`, {member: node.id}).then(again);
   const role = node.is_leaving ? 'leaving' : node.is_draining ? 'draining' : node.role;
+  // A node that is stalled or runs twice still answers, so its state is `up`.
+  const own = reasons.filter((one) => one.startsWith(`${node.name} `));
   return (
     <li class="card">
       <div class="card-head">
-        <Mark state={node.state} />
+        <Mark state={node.state === 'up' && own.length > 0 ? 'degraded' : node.state} />
         <h2 class="grows">
           <Text of={node.name} />{' '}
           <small>
@@ -50,6 +55,11 @@ export function NodeCard({
         </h2>
         <span class={`badge ${role}`}>{w.roles[role]}</span>
       </div>
+      {own.map((reason) => (
+        <p class="reason toned degraded" lang="en">
+          <Text of={reason} />
+        </p>
+      ))}
       <Facts
         of={[
           [w.checksAMinute, load ? count(load.checks_per_minute) : '–'],
