@@ -155,8 +155,11 @@ class cluster_connection::state {
     const auto peers = links();
     const auto refusing =
         std::ranges::find_if(peers, &cluster::link::peer_statistics::refuses_as_duplicate);
-    if (refusing != peers.end())
+    const bool was_refused = std::exchange(is_refused_, refusing != peers.end());
+    if (is_refused_) {
       own.push_back(is_refused_as_duplicate(name_of(refusing->id), address()));
+      if (!was_refused) spdlog::error("this node {}; {}", own.back().what, own.back().remedy);
+    }
     const auto leader = control_.load()->status().leader;
     for (const auto& peer : peers) {
       if (peer.id == leader && !peer.duplicate_at.empty())
@@ -406,6 +409,7 @@ class cluster_connection::state {
   std::atomic<bool> is_reset_{false};
   std::optional<worker> pulse_;
   std::set<node_id> duplicated_;  ///< Members whose copy is in the log.
+  bool is_refused_ = false;  ///< As a copy, by a member.
   bool has_left_ = false;
   bool is_disconnected_ = false;
   friend class cluster_connection;
