@@ -67,6 +67,17 @@ BOOST_AUTO_TEST_CASE(a_cluster_that_is_whole_is_healthy) {
   BOOST_TEST(now.tolerated_failures() == 1U);
 }
 
+BOOST_AUTO_TEST_CASE(a_stalled_member_is_named_and_counts_neither_as_a_voter_nor_as_an_owner) {
+  sight(a).troubles = {{"makes no progress: its disk hangs", "look at its disk", true, true}};
+  const auto now = health();
+  BOOST_TEST(reasons(now) ==
+             "node-a makes no progress: its disk hangs\n"
+             "2 shards without an owner that is up: their monitors are not checked\n"
+             "2 shards with fewer than 2 complete copies on nodes that are up\n");
+  BOOST_TEST(now.next_step == "look at its disk");
+  BOOST_TEST(now.tolerated_failures() == 0U);
+}
+
 BOOST_AUTO_TEST_CASE(a_silent_member_is_named_with_what_to_do) {
   lose(c, 250'999ms);
   const auto now = health();

@@ -135,6 +135,12 @@ struct cluster_fixture {
     BOOST_TEST(first.driver->status().members.size() == 3u);
   }
   std::vector<std::string> history(node& one) { return history_machine::commands(one.log.state()); }
+  /// Its disk is put back to what `snapshot` had, and it starts again.
+  void restore(node& one, const crash_faulty_log& snapshot) {
+    one.driver.reset();
+    one.log = snapshot;
+    one.start(beginning::known, options, clock.steady_now());
+  }
   node* leader() {
     for (auto& [id, one] : nodes) {
       if (one.driver && one.driver->status().role == consensus_role::leader) return &one;
@@ -373,6 +379,73 @@ BOOST_AUTO_TEST_CASE(an_only_voter_that_lost_entries_leads_in_a_new_term) {
   BOOST_TEST((first.driver->status().role == consensus_role::leader));
   // Else b could have another entry of the same term at the same place.
   BOOST_TEST(first.driver->status().term == term + 1);
+}
+
+BOOST_AUTO_TEST_CASE(a_follower_from_an_old_snapshot_gets_the_entries_that_it_had_confirmed) {
+  found_three();
+  const auto snapshot = nodes.at(c).log;
+  BOOST_TEST(propose(nodes.at(a), "after the snapshot") == "ok");
+  restore(nodes.at(c), snapshot);
+  // Less than an election would take: the leader hands over.
+  pass(280ms);
+  BOOST_TEST(history(nodes.at(c)) == (strings{"before the others", "after the snapshot"}));
+  BOOST_TEST(nodes.at(a).driver->status().rollbacks_total == 1u);
+  BOOST_TEST((nodes.at(a).driver->status().rolled_back == c));
+  const auto term = leader()->driver->status().term;
+  pass(5s);
+  BOOST_TEST(leader()->driver->status().term == term);
+}
+
+BOOST_AUTO_TEST_CASE(a_follower_from_an_old_snapshot_is_refilled_when_nobody_else_can_lead) {
+  found_three();
+  const auto snapshot = nodes.at(c).log;
+  BOOST_TEST(propose(nodes.at(a), "after the snapshot") == "ok");
+  nodes.at(b).driver.reset();
+  restore(nodes.at(c), snapshot);
+  pass(3s);
+  BOOST_REQUIRE(leader() == &nodes.at(a));
+  BOOST_TEST(propose(nodes.at(a), "later") == "ok");
+  BOOST_TEST(history(nodes.at(c)) == (strings{"before the others", "after the snapshot", "later"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_learner_from_an_old_snapshot_is_refilled_by_the_only_voter) {
+  auto& first = add(a, beginning::found);
+  auto& learner = add(b, beginning::join);
+  BOOST_TEST(change(first, b, member_change::add) == "ok");
+  const auto snapshot = learner.log;
+  BOOST_TEST(propose(first, "after the snapshot") == "ok");
+  restore(learner, snapshot);
+  pass(2s);
+  BOOST_TEST(history(learner) == strings{"after the snapshot"});
+}
+
+BOOST_AUTO_TEST_CASE(a_late_rejection_does_not_end_the_term) {
+  found_three();
+  auto& first = *nodes.at(a).driver;
+  const auto term = first.status().term;
+  for (int i = 0; i < 5; ++i) {
+    BOOST_REQUIRE(
+        first.receive(c, topic::consensus, encode(append_result{term, 2, 1}), clock.steady_now()));
+    pass(1s);
+  }
+  BOOST_TEST(first.status().term == term);
+  BOOST_TEST(first.status().rollbacks_total == 0u);
+}
+
+BOOST_AUTO_TEST_CASE(the_status_shows_whether_the_thread_is_applying_or_idle) {
+  using activity = consensus_status::activity;
+  auto& first = add(a, beginning::found);
+  const auto before = first.driver->status();
+  auto while_answering = activity::idle;
+  BOOST_REQUIRE(first.driver->admit("one"));
+  first.driver->propose(
+      "one", [&](const result<committed>&) { while_answering = first.driver->status().doing; },
+      clock.steady_now());
+  pass(100ms);
+  BOOST_TEST((before.doing == activity::idle));
+  BOOST_TEST((while_answering == activity::applying));
+  BOOST_TEST((first.driver->status().doing == activity::idle));
+  BOOST_TEST(first.driver->status().steps > before.steps);
 }
 
 BOOST_AUTO_TEST_CASE(a_follower_that_is_too_far_behind_gets_the_state_in_pieces) {

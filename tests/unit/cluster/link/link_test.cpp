@@ -337,13 +337,17 @@ BOOST_AUTO_TEST_CASE(members_that_do_not_answer_hold_up_nobody_and_cost_nothing)
   check_links();
 }
 
-BOOST_AUTO_TEST_CASE(a_second_process_with_a_members_identity_takes_its_place_once) {
+BOOST_AUTO_TEST_CASE(a_second_process_with_a_members_identity_is_refused_and_named) {
   node second(files, certificates, 2, 2);
   second.over->set_peers({{node_id(3), {{"127.0.0.1", nodes[3]->port()}}}});
-  BOOST_TEST(is_up(*nodes[3], 2, 2));
-  BOOST_TEST(tests::eventually(20s, [&] { return nodes[2]->has_logged("a later start of node"); }));
-  BOOST_TEST((nodes[3]->downs() == std::vector<std::string>{"2 replaced"}));
-  BOOST_TEST(nodes[4]->downs().empty());
+  BOOST_TEST(tests::eventually(20s, [&] {
+    return std::ranges::any_of(nodes[3]->over->peers(), [&](const auto& peer) {
+      return peer.id == node_id(2) &&
+             peer.duplicate_at == "127.0.0.1:" + std::to_string(second.port());
+    });
+  }));
+  BOOST_TEST(nodes[3]->incarnation_of(2) == 1U);
+  check_links();
 }
 
 BOOST_AUTO_TEST_CASE(only_usable_certificates_are_taken_over) {

@@ -26,6 +26,22 @@ struct fixture {
     const auto channel = world[at].peers.find(node_id(peer));
     return channel != nullptr && channel->statistics().is_up;
   }
+  /// A second process of `id` starts. The first one goes on, and keeps its port and connections.
+  tests::wired_nodes::node& start_copy(uint64_t id, uint64_t incarnation,
+                                       const std::vector<uint64_t>& members) {
+    const auto original = world.nodes.at(id);
+    world.nodes.erase(id);
+    world.start(id, incarnation);
+    world.set_peers(id, members);
+    world.nodes[port_of_copy] = world.nodes.at(id);
+    world.nodes[id] = original;
+    return world[port_of_copy];
+  }
+  cluster::link::peer_statistics seen(uint64_t at, uint64_t peer) {
+    return world[at].peers.find(node_id(peer))->statistics();
+  }
+  static constexpr uint64_t port_of_copy = 99;
+
   /// Sorted; what came several times, once.
   calls told(uint64_t id) {
     auto all = world[id].told.take();
@@ -143,21 +159,91 @@ BOOST_AUTO_TEST_CASE(a_member_that_has_moved_connects_by_itself) {
   BOOST_TEST((told(2) == calls{"up 3"}));
 }
 
-BOOST_AUTO_TEST_CASE(of_two_processes_with_one_identity_the_later_start_keeps_the_place) {
+BOOST_AUTO_TEST_CASE(a_copy_is_refused_and_named_whatever_its_incarnation_and_whoever_dials) {
+  for (const uint64_t incarnation : {4U, 5U, 6U}) {
+    world.kill(port_of_copy);
+    for (const uint64_t id : {2U, 3U, 4U})
+      world.start(id, 5);
+    world.introduce({2, 3, 4});
+    world.run(1s);
+    const auto& copy = start_copy(3, incarnation, {2, 3, 4});
+    for (const uint64_t id : {2U, 3U, 4U})
+      (void)told(id);
+    world.run(2min);
+    for (const uint64_t id : {2U, 4U}) {
+      BOOST_TEST(told(id).empty());
+      BOOST_TEST(seen(id, 3).duplicate_at == "127.0.0.1");
+      BOOST_TEST(seen(port_of_copy, id).refuses_as_duplicate);
+      BOOST_TEST(!seen(3, id).refuses_as_duplicate);
+    }
+    BOOST_TEST(told(3).empty());
+    BOOST_TEST(copy.told.calls.empty());
+    BOOST_TEST(copy.told.lines.back().find("runs twice") != std::string::npos);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_copy_that_was_stopped_is_forgotten) {
   start({2, 3});
   world.run(1s);
-  (void)told(3);
-  // The first process goes on, but nobody finds it at its port any more.
-  const auto older = world.nodes[2];
-  world.nodes.erase(2);
+  start_copy(2, 2, {2, 3});
+  world.run(5s);
+  BOOST_TEST(!seen(3, 2).duplicate_at.empty());
+  world.kill(port_of_copy);
+  world.run(rival_watch::memory + 1s);
+  BOOST_TEST(seen(3, 2).duplicate_at.empty());
+}
+
+BOOST_AUTO_TEST_CASE(a_copy_does_not_get_in_while_the_original_or_another_member_restarts) {
+  start({2, 3});
+  world.run(1s);
+  const auto& copy = start_copy(2, 7, {2, 3});
+  world.run(5s);
+  world.kill(2);
+  world.run(10s);
   world.start(2, 2);
   world.set_peers(2, {2, 3});
-  world.nodes[99] = older;
-  world.run(20s);
-  const auto heard = world[3].told.take();
-  BOOST_TEST((heard == calls{"down 2 replaced", "up 2"}));
-  BOOST_TEST(world[3].peers.find(node_id(2))->statistics().incarnation == 2U);
-  BOOST_TEST(older->told.lines.back().find("a later start of node") != std::string::npos);
+  world.run(2s);
+  BOOST_TEST(is_up(2, 3));
+  // The copy calls the restarted member long before the original does.
+  world[2].is_running = false;
+  world.start(3, 2);
+  world.set_peers(3, {2, 3});
+  world.run(5s);
+  world[2].is_running = true;
+  world.run(5s);
+  BOOST_TEST(is_up(2, 3));
+  BOOST_TEST(copy.told.calls.empty());
+}
+
+BOOST_AUTO_TEST_CASE(a_copy_becomes_the_member_when_the_original_stays_away) {
+  start({2, 3});
+  world.run(1s);
+  start_copy(2, 2, {2, 3});
+  world.run(5s);
+  world.kill(2);
+  world.run(switchboard::original_patience + 2s);
+  BOOST_TEST(is_up(port_of_copy, 3));
+  BOOST_TEST(seen(3, 2).duplicate_at.empty());
+  BOOST_TEST(!seen(port_of_copy, 3).refuses_as_duplicate);
+}
+
+BOOST_AUTO_TEST_CASE(a_start_after_a_machine_reset_takes_over_the_connection_that_was_left_open) {
+  // With a lower incarnation too: the machine may have been put back to a snapshot.
+  for (const auto& [id, incarnation] : {std::pair(2U, 6U), std::pair(2U, 3U), std::pair(3U, 6U)}) {
+    const uint64_t other = 5 - id;
+    world.kill(port_of_copy);
+    world.start(2, 5);
+    world.start(3, 5);
+    world.introduce({2, 3});
+    world.run(1s);
+    world[id].is_running = false;
+    start_copy(id, incarnation, {2, 3});
+    // Sooner than the leader would give its shards away.
+    world.run(4900ms);
+    BOOST_TEST(is_up(other, id));
+    BOOST_TEST(seen(other, id).incarnation == incarnation);
+    BOOST_TEST(seen(other, id).duplicate_at.empty());
+  }
 }
 
 BOOST_AUTO_TEST_CASE(members_that_cannot_be_reached_hold_up_nobody) {

@@ -9,7 +9,8 @@ using namespace cluster;
 wired_nodes::node::node(wired_nodes& around, uint64_t self, uint64_t incarnation)
     : world(around),
       id(self),
-      board({link_protocol_version, 2, around.certificates_.cluster(), node_id(self), incarnation},
+      board({link_protocol_version, 2, around.certificates_.cluster(), node_id(self), incarnation,
+             link_windows, ++around.last_process_},
             around.timing, make_tls_context(around.certificates_.issue(node_id(self))).value(),
             {*this, told, peers, counters}, self, around.now) {}
 

@@ -98,6 +98,7 @@ class wired_nodes {
 
   member_certificates& certificates_;
   cluster::wire last_wire_ = 0;
+  uint64_t last_process_ = 0;
 };
 
 }  // namespace statushive::tests

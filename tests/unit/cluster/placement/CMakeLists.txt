@@ -1,5 +1,5 @@
 statushive_tests(
   unit/cluster/placement
-  SUITES lease_keeper liveness member_steps placement steward steward_members
+  SUITES backlog_watch lease_keeper liveness member_steps placement steward steward_members steward_stalls
   SOURCES steward_fixture.cpp
   LINK cluster_placement tests_support_members)

@@ -22,6 +22,37 @@ seqs held(replicated_nodes& nodes, uint64_t number, uint32_t of) {
   return nodes.at(number).journal.seqs(shard_0, epoch(of));
 }
 
+/// What the entries of an epoch hold, in their order.
+std::vector<std::string> contents(replicated_nodes& nodes, uint64_t number, uint32_t of) {
+  std::vector<std::string> all;
+  BOOST_REQUIRE(nodes.at(number).journal.visit_journal({shard_0, epoch(of), 1},
+                                                       [&](uint64_t, std::string_view bytes) {
+                                                         all.emplace_back(bytes);
+                                                         return true;
+                                                       }));
+  return all;
+}
+
+/// Node 1 owns epoch 1 and writes five entries. Then it starts from a snapshot that has the first
+/// two, and is not connected yet.
+void restore_owner(replicated_nodes& nodes, const std::vector<uint64_t>& replicas) {
+  nodes.assign(1, 1, replicas, replicas);
+  auto& owner = nodes.at(1);
+  tests::memory_journal snapshot;
+  for (int i = 0; i < 5; ++i) {
+    if (i == 2) snapshot = owner.journal;
+    nodes.check(1, 1);
+    nodes.settle();
+  }
+  for (const auto other : replicas) {
+    if (other != 1) nodes.cut(1, other);
+  }
+  owner.journal = snapshot;
+  owner.replication.emplace(owner.self, owner.journal, owner, owner,
+                            cluster::journal_replication::options());
+  owner.replication->assign(nodes.row_of(1, 1, replicas, replicas), nodes.now());
+}
+
 }  // namespace
 
 BOOST_AUTO_TEST_CASE(what_the_owner_writes_comes_to_the_replica_and_is_durable_then) {
@@ -137,11 +168,64 @@ BOOST_AUTO_TEST_CASE(who_is_no_replica_any_more_still_brings_what_it_has) {
 BOOST_AUTO_TEST_CASE(entries_of_who_does_not_own_the_shard_are_refused) {
   replicated_nodes nodes(2);
   nodes.assign(2, 1, {1, 2}, {1, 2});
-  nodes.at(2).replication->assign(nodes.row_of(2, 2, {1, 2}, {1, 2}), nodes.now());
-  nodes.check(2, 2);
+  nodes.at(2).replication->assign(nodes.row_of(3, 2, {1, 2}, {1, 2}), nodes.now());
+  nodes.check(2, 3);
   nodes.settle();
-  BOOST_TEST(held(nodes, 1, 2).empty());
+  BOOST_TEST(held(nodes, 1, 3).empty());
   BOOST_TEST(nodes.at(1).replication->counters().entries_fenced > 0u);
+}
+
+BOOST_AUTO_TEST_CASE(an_owner_from_an_old_snapshot_gets_its_entries_back_once) {
+  replicated_nodes nodes(3);
+  restore_owner(nodes, {1, 2, 3});
+  auto& owner = *nodes.at(1).replication;
+  BOOST_TEST(owner.recovery().unanswered == 1u);
+  nodes.at(1).has_room = false;
+  nodes.mend(1, 2);
+  nodes.mend(1, 3);
+  nodes.settle();
+  BOOST_TEST(owner.recovery().unanswered == 0u);
+  BOOST_TEST(owner.recovery().lacking == 1u);
+  nodes.at(1).has_room = true;
+  nodes.pass(1s);
+  BOOST_TEST(owner.recovery().lacking == 0u);
+  const auto given_back = nodes.at(2).replication->counters().entries_sent;
+  nodes.check(1, 1);
+  nodes.pass(1s);
+  BOOST_TEST(owner.counters().entries_regained == 3u);
+  BOOST_TEST((held(nodes, 1, 1) == seqs{1, 2, 3, 4, 5, 6}));
+  BOOST_TEST((contents(nodes, 1, 1) == contents(nodes, 2, 1)));
+  BOOST_TEST((contents(nodes, 1, 1) == contents(nodes, 3, 1)));
+  // What the owner writes afterwards is not sent back to it.
+  BOOST_TEST(nodes.at(2).replication->counters().entries_sent == given_back);
+}
+
+BOOST_AUTO_TEST_CASE(a_former_owner_from_an_old_snapshot_gets_its_entries_from_the_new_one) {
+  replicated_nodes nodes(2);
+  restore_owner(nodes, {1, 2});
+  nodes.assign(2, 2, {1, 2}, {2});
+  nodes.mend(1, 2);
+  nodes.pass(1s);
+  BOOST_TEST((held(nodes, 1, 1) == seqs{1, 2, 3, 4, 5}));
+  BOOST_TEST((contents(nodes, 1, 1) == contents(nodes, 2, 1)));
+}
+
+BOOST_AUTO_TEST_CASE(a_restored_owner_that_wrote_before_it_was_connected_is_copied_again_at_once) {
+  replicated_nodes nodes(2);
+  restore_owner(nodes, {1, 2});
+  nodes.check(1, 1);
+  nodes.mend(1, 2);
+  nodes.pass(1s);
+  nodes.check(1, 1);
+  nodes.pass(1s);
+  auto here = contents(nodes, 1, 1);
+  auto there = contents(nodes, 2, 1);
+  BOOST_REQUIRE(here.size() == 6u);
+  BOOST_REQUIRE(there.size() == 6u);
+  // The entry whose number was used twice is left to the comparison of days.
+  here.erase(here.begin() + 2);
+  there.erase(there.begin() + 2);
+  BOOST_TEST((here == there));
 }
 
 BOOST_AUTO_TEST_CASE(a_replica_that_lags_leaves_the_in_sync_set_and_comes_back) {

@@ -176,7 +176,8 @@ bool replicated_nodes::settle_writes(node& of) {
   if (of.written.empty()) return false;
   const auto entry = std::move(of.written.front());
   of.written.pop_front();
-  const auto& at = entry.position;
+  auto at = entry.position;
+  if (at.seq == 0) at.seq = of.journal.tails(at.shard)[at.epoch] + 1;
   if (!of.loses_entries) {
     of.journal.put(at, storage::encode_journal_entry(entry.heartbeats));
     of.replication->synced({at});

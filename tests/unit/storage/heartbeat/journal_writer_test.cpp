@@ -182,6 +182,18 @@ BOOST_FIXTURE_TEST_CASE(an_idle_writer_neither_writes_nor_syncs, writer_fixture)
   BOOST_TEST(log.syncs() == 0);
 }
 
+BOOST_FIXTURE_TEST_CASE(a_writer_that_waits_for_the_disk_shows_that_it_is_working, writer_fixture) {
+  start({.gather = never, .sync_interval = never});
+  BOOST_TEST(!writer->counters().is_working);
+  log.hold();
+  BOOST_TEST(submit(urgency::urgent));
+  BOOST_TEST(eventually(patience, [&] { return log.is_waiting(); }));
+  BOOST_TEST(writer->counters().is_working);
+  BOOST_TEST(writer->counters().rounds == 1u);
+  log.release();
+  BOOST_TEST(eventually(patience, [&] { return !writer->counters().is_working; }));
+}
+
 BOOST_FIXTURE_TEST_CASE(a_half_full_queue_is_written_without_waiting, writer_fixture) {
   start({.gather = never, .sync_interval = never, .queued_heartbeats_max = 10});
   for (int i = 0; i < 5; ++i)
