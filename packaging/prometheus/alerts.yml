@@ -53,6 +53,29 @@ groups:
         annotations:
           summary: "Nobody checks the monitors of {{ $value }} shards"
           description: "Their owner is gone, and no other node could take them. statushivectl cluster health says what to do."
+      - alert: StatusHiveNodeStalled
+        expr: statushive_stalled == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} makes no progress: {{ $labels.part }}"
+          description: "A part of the node stands still, most often because its disk hangs. Other nodes take its shards, if there are any."
+      - alert: StatusHiveNodeRunsTwice
+        expr: max by (job, peer) (statushive_peer_duplicated) == 1
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The node {{ $labels.peer }} runs twice"
+          description: "A copy of its data directory was started, and is refused. statushivectl cluster health says where it runs: stop it."
+      - alert: StatusHiveNodeRolledBack
+        expr: sum by (job) (increase(statushive_consensus_rollbacks_total[1h])) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "A node lost data that it had confirmed"
+          description: "The other nodes refill it, and the log of the former leader names it. Unless it was restored from a snapshot, its disk loses synced writes."
       - alert: StatusHivePeerLost
         expr: statushive_peer_up == 0
         for: 2m

@@ -475,6 +475,45 @@ tests:
             exp_annotations:
               summary: "Nobody checks the monitors of 3 shards"
               description: "Their owner is gone, and no other node could take them. statushivectl cluster health says what to do."
+  - name: StatusHiveNodeStalled
+    interval: 1m
+    input_series:
+      - {series: 'statushive_stalled{job="statushive", instance="a", part="journal"}', values: '0 1x4'}
+      - {series: 'statushive_stalled{job="statushive", instance="b", part="log"}', values: '0 1 0 0 1'}
+    alert_rule_test:
+      - alertname: StatusHiveNodeStalled
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {instance: a, job: statushive, part: journal, severity: critical}
+            exp_annotations:
+              summary: "a makes no progress: journal"
+              description: "A part of the node stands still, most often because its disk hangs. Other nodes take its shards, if there are any."
+  - name: StatusHiveNodeRunsTwice
+    interval: 1m
+    input_series:
+      - {series: 'statushive_peer_duplicated{job="statushive", instance="a", peer="6f2a91c0"}', values: '0 1x4'}
+      - {series: 'statushive_peer_duplicated{job="statushive", instance="a", peer="e40c55aa"}', values: '0 0 0 1 1'}
+    alert_rule_test:
+      - alertname: StatusHiveNodeRunsTwice
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {job: statushive, peer: 6f2a91c0, severity: warning}
+            exp_annotations:
+              summary: "The node 6f2a91c0 runs twice"
+              description: "A copy of its data directory was started, and is refused. statushivectl cluster health says where it runs: stop it."
+  - name: StatusHiveNodeRolledBack
+    interval: 1m
+    input_series:
+      - {series: 'statushive_consensus_rollbacks_total{job="statushive", instance="a"}', values: '0 0 1x3'}
+      - {series: 'statushive_consensus_rollbacks_total{job="second", instance="b"}', values: '1x5'}
+    alert_rule_test:
+      - alertname: StatusHiveNodeRolledBack
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {job: statushive, severity: warning}
+            exp_annotations:
+              summary: "A node lost data that it had confirmed"
+              description: "The other nodes refill it, and the log of the former leader names it. Unless it was restored from a snapshot, its disk loses synced writes."
   - name: StatusHivePeerLost
     interval: 1m
     input_series:
