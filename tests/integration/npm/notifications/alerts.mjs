@@ -109,7 +109,7 @@ test('a certificate near its end is told once for all monitors', () => Rig.play(
   assert.equal(hook.got.length, 1);
 }));
 
-test('Alertmanager has the alert while the outage lasts', () => Rig.play(async (rig) => {
+test('Alertmanager has the alert while the outage lasts, even if the monitor is renamed', () => Rig.play(async (rig) => {
   const address = `127.0.0.1:${await freePort()}`;
   fs.writeFileSync(path.join(rig.folder, 'alertmanager.yml'),
                    'route: {receiver: none}\nreceivers: [{name: none}]\n');
@@ -122,11 +122,14 @@ test('Alertmanager has the alert while the outage lasts', () => Rig.play(async (
   await eventually('Alertmanager', alerts);
   const site = await rig.server(() => [503]);
   await rig.start(1);
-  await rig.channel('alertmanager', {url: `http://${address}/`});
-  await rig.monitor('Shop', site.url);
+  const channel = await rig.channel('alertmanager', {url: `http://${address}/`});
+  const {id} = await rig.monitor('Shop', site.url);
   assert.equal((await eventually('the alert', async () => (await alerts())[0])).labels.monitor, 'Shop');
+  await rig.api('PUT', `monitors/${id}`, {name: 'Store', incident_severity: 'critical'});
   site.answer = () => [200];
   await eventually('its end', async () => (await alerts()).length === 0);
+  await rig.test(channel);
+  assert.deepEqual((await alerts()).map(({labels}) => [labels.alertname, labels.severity]), [['StatusHiveTest', 'info']]);
 }));
 
 test('a wrong channel type stops the start with file and line', () => Rig.play(async (rig) => {

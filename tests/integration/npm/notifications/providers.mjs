@@ -1,8 +1,10 @@
 // The types without a real counterpart here, against a server that holds them to schemas.mjs.
 import assert from 'node:assert/strict';
+import {execFile} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import test from 'node:test';
+import {promisify} from 'node:util';
 import Ajv from 'ajv';
 
 import {Rig, eventually} from '../rig.mjs';
@@ -73,4 +75,35 @@ test('every type sends what its provider takes, and heeds its answers', () => Ri
   await rig.api('PUT', `incidents/${incident.id}`, {acknowledged: true});
   await allTold();
   assert.deepEqual([...new Set(complaints)], []);
+}));
+
+test('warnings, an alias, templates and a hidden target work from end to end', () => Rig.play(async (rig) => {
+  const home = await rig.server(({method}) => [200, method === 'GET' ? '{"room_id":"!r:x"}' : '{"event_id":"$e"}']);
+  const site = await rig.server(() => [503]);
+  await rig.start(1);
+  const ctl = (...words) => promisify(execFile)(path.join(process.env.STATUSHIVE_BIN_DIR, 'statushivectl'), words,
+      {env: {...process.env, STATUSHIVE_SERVER: rig.nodes[0].base, STATUSHIVE_TOKEN: rig.token}});
+  assert.match((await ctl('channel', 'types', 'whatsapp')).stdout, /^template: .*two parameters/m);
+  const {stderr} = await ctl('channel', 'create', 'Odd', 'slack', '--set', `url=${home.url}/s3cret`, '--active', 'false');
+  assert.match(stderr, /^warning: The setting url does not have the form/m);
+  assert.doesNotMatch(stderr, /s3cret/);
+
+  const channel = await rig.channel('matrix', {server: home.url, token: 'syt_abc', room: '#ops:x', hide_target: true,
+                                               title_template: '{monitor.tags}: {title}', text_template: '{monitor.description}'});
+  assert.match(channel.warnings.join(), /^Links in messages lead to http:\/\/127\.0\.0\.1/);
+  assert.deepEqual((await rig.api('GET', `channels/${channel.id}`)).channel.warnings, channel.warnings);
+  const wrong = await rig.ask('PUT', `channels/${channel.id}`, {settings: {text_template: 'a {b}'}});
+  assert.equal(wrong.status, 400);
+  assert.match(await wrong.text(), /\{b\} at character 3/);
+
+  const {id} = await rig.monitor('Shop', site.url, {tags: ['eu'], description: 'Call <Ana>'});
+  const sent = await eventually('the alert', () => home.got.find(({body}) => body.includes('Shop')));
+  assert.match(sent.url, /\/rooms\/%21r%3Ax\/send\//);
+  const {body, formatted_body: html} = JSON.parse(sent.body);
+  assert.match(html, /^<b>eu: Shop is down<\/b><br><pre>Call &lt;Ana&gt;<\/pre>/);
+  const link = body.split('\n').at(-1);
+  const page = await (await fetch(link)).text();
+  assert(page.includes('Reason') && !page.includes(site.url));
+  const [, href] = /<a href="([^"]*)">View the monitor/.exec(page);
+  assert.equal(new URL(href, link).href, `${rig.nodes[0].base}/monitors/${id}`);
 }));

@@ -16,14 +16,14 @@ const details = {type: 'object', additionalProperties: text()};
 const plain = (most) => object({type: one('plain_text'), text: text(most)}, {emoji: flag});
 const slack = {text: text(40000), mrkdwn: one(false), attachments: list(object({color: colour, blocks: list(any(
     object({type: one('section'), text: plain(3000)}),
-    object({type: one('actions'), elements: list(object({type: one('button'), text: plain(75), url}))})))}))};
+    object({type: one('section'), text: object({type: one('mrkdwn'), text: like('^<https?://[^\\s|<>]+\\|[\\w ]+>$')})})))}))};
 const attachments = list(object({color: colour, title: text(), text: text(7900)},
-                                {fallback: text(), title_link: url}));
+                                {fallback: text(), title_link: url, fields: list(object({title: one(''), value: text()}))}));
 const card = object({
   '$schema': url, 'type': one('AdaptiveCard'), 'version': one('1.4'),
   'body': list(object({type: one('RichTextBlock'), inlines: list(object(
       {type: one('TextRun'), text: text()},
-      {weight: one('Bolder'), size: one('Medium'), color: one('Default', 'Good', 'Attention')}))})),
+      {weight: one('Bolder'), size: one('Medium'), color: one('Default', 'Good', 'Attention', 'Warning', 'Accent')}))})),
 }, {msteams: object({width: one('Full')}), fallbackText: text(),
     actions: list(object({type: one('Action.OpenUrl'), title: text(), url}))});
 const widget = any(object({textParagraph: object({text: text()})}), object({buttonList: object(
@@ -37,7 +37,8 @@ export const providers = {
     yes: [200, '{"ok":true,"ts":"17.1"}']},
   discord: {line: /^POST discord.com\/api\/webhooks\/.*\?wait=true$/,
     body: object({allowed_mentions: one({parse: []}), embeds: list(object(
-        {title: text(256), description: text(4096)}, {color: number, url, timestamp: time}))})},
+        {title: text(256), description: text(4096)},
+        {color: number, url, timestamp: time, fields: list(object({name: text(256), value: text(1024)}))}))})},
   telegram: {line: /^POST api.telegram.org\/bot\d+:\w+\/sendMessage$/,
     body: object({chat_id: text(), parse_mode: one('HTML'), text: {...text(4096), pattern: '^([^<>&]|</?b>|&(lt|gt|amp|quot);)*$'}},
                  {link_preview_options: object({is_disabled: flag}), disable_notification: flag,
@@ -56,7 +57,8 @@ export const providers = {
     login: ['authorization', /^Bearer ./], bytes: 65536, yes: [200, '{"event_id":"$e"}'],
     body: object({'msgtype': one('m.text'), 'body': text(), 'm.mentions': one({}),
                   'format': one('org.matrix.custom.html'), 'formatted_body': text()},
-                 {'m.relates_to': object({rel_type: one('m.thread'), event_id: one('$e')})})},
+                 {'m.relates_to': object({'rel_type': one('m.thread'), 'event_id': one('$e'), 'is_falling_back': one(true),
+                                          'm.in_reply_to': object({event_id: one('$e')})})})},
   zulip: {line: /^POST .*\/api\/v1\/messages$/, login: ['authorization', /^Basic ./], isForm: true,
     body: object({type: one('stream'), to: text(), topic: text(60), content: text(10000)}),
     yes: [200, '{"result":"success"}']},
@@ -96,9 +98,9 @@ export const providers = {
   home_assistant: {line: /^POST .*\/api\/services\/notify\/notify$/, login: ['authorization', /^Bearer ./],
     body: object({message: text()}, {title: text(), data: details})},
   twilio: {line: /^POST api.twilio.com\/2010-04-01\/Accounts\/AC\w{32}\/Messages.json$/, login: ['authorization', /^Basic QU/],
-    isForm: true, body: object({From: phone, To: phone, Body: text(1600)}), yes: [201, '{"sid":"SM1"}']},
+    isForm: true, body: object({From: phone, To: phone, Body: text(1600)}, {SmartEncoded: one('true')}), yes: [201, '{"sid":"SM1"}']},
   vonage: {line: /^POST rest.nexmo.com\/sms\/json$/, isForm: true, yes: [200, '{"messages":[{"status":"0"}]}'],
-    body: object({api_key: text(), api_secret: text(), from: text(), to: like('^\\d{7,15}$'), text: text(1000), type: one('unicode')})},
+    body: object({api_key: text(), api_secret: text(), from: text(), to: like('^\\d{7,15}$'), text: text(1000), type: one('text', 'unicode')})},
   signal: {line: /^POST .*\/v2\/send$/, yes: [201],
     body: object({number: phone, recipients: list(phone), message: text(2000), text_mode: one('normal')})},
   whatsapp: {line: /^POST graph.facebook.com\/v\d+.0\/\d+\/messages$/, login: ['authorization', /^Bearer ./],
@@ -110,7 +112,7 @@ export const providers = {
                  {'Link': url, 'X-S4-SourceSystem': text()})},
   bark: {line: /^POST api.day.app\/push$/, bytes: 4096, yes: [200, '{"code":200}'],
     body: object({device_key: text(), body: text()},
-                 {id: text(), title: text(), group: text(), level: one('critical', 'timeSensitive', 'active'), url})},
+                 {id: text(), title: text(), group: text(), level: one('critical', 'timeSensitive', 'active', 'passive'), url})},
   apprise: {line: /^POST .*\/notify\/\w+$/,
-    body: object({body: text()}, {title: text(), type: one('info', 'success', 'failure'), format: one('text')})},
+    body: object({body: text()}, {title: text(), type: one('info', 'success', 'warning', 'failure'), format: one('text')})},
 };
