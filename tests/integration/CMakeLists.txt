@@ -65,7 +65,7 @@ endforeach()
 set_tests_properties(integration/checks/reasons PROPERTIES RUN_SERIAL ON SKIP_RETURN_CODE 77)
 
 if(STATUSHIVE_DASHBOARD)
-  foreach(name api budgets faults first_minute pure screens-en screens-fr types)
+  foreach(name alerts api budgets faults first_minute pure screens-en screens-fr types)
     string(REGEX REPLACE "^([a-z_]+)-?(.*)" "dashboard/\\1.mjs;\\2" script ${name})
     statushive_integration_test(dashboard/${name} ${npm_run} ${npm_packages} ${CMAKE_BINARY_DIR}/tests/dashboard-${name} ${script})
     set_tests_properties(integration/dashboard/${name} PROPERTIES TIMEOUT 900 PROCESSORS 2)

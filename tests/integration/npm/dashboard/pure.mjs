@@ -7,8 +7,10 @@ import {load} from './sources.mjs';
 const {meant, meantTarget, typed} = await load('forms/typing.ts');
 const {narrowest, search} = await load('live/search.ts');
 const {stormsOf} = await load('live/storms.ts');
+const {fallbackToAll, recipientsOf} = await load('screens/alerts/routing.ts');
 const {movedGroup, movedMonitor} = await load('screens/pages/order.ts');
 const {lasting, visible} = await load('words/format.ts');
+const {blockedAddressIn, isCloudMetadata, withoutCommands} = await load('words/hints.ts');
 
 let seed = Number(process.env.STATUSHIVE_SEED ?? 1 + Date.now() % 1e9);
 console.log(`seed ${seed}`);
@@ -64,4 +66,36 @@ test('a group moves with what is in it, a monitor from group to group', () => {
 test('durations are never rounded up, and what turns text around is shown', () => {
   assert.equal([-5, 59999, 3599999, 3600000, 3900000].map(lasting).join().replaceAll('\u00a0', ' '), '0 s,59 s,59 min,1 h,1 h 5 min');
   assert.equal(visible('a\u202eb\n👩‍👧'), 'a⟨U+202E⟩b\n👩‍👧');
+});
+
+const channels = [{id: 'team', active: true}, {id: 'pager', active: true}, {id: 'off', active: false}, {id: 'page', active: true, status_page_id: 'p'}];
+const rule = (more) => ({...fallbackToAll, fallback: false, ...more});
+const alerted = (monitor, rules) => recipientsOf({id: 'm', tags: [], incident_severity: 'major', ...monitor}, {channels, rules}).map(({id}) => id);
+
+test('a fallback applies only where no other rule matches, also if that rule alerts nobody', () => {
+  const cart = rule({tags: ['cart'], channel_ids: ['pager']});
+  assert.deepEqual(alerted({}, []), ['team', 'pager']);
+  assert.deepEqual(alerted({}, [cart]), []);
+  assert.deepEqual(alerted({}, [cart, fallbackToAll]), ['team', 'pager']);
+  assert.deepEqual(alerted({tags: ['cart']}, [cart, fallbackToAll]), ['pager']);
+  assert.deepEqual(alerted({tags: ['cart']}, [{...cart, severities: ['critical']}, fallbackToAll]), ['team', 'pager']);
+  assert.deepEqual(alerted({}, [rule({monitor_ids: ['m'], channel_ids: ['off']}), fallbackToAll]), []);
+  assert.deepEqual(alerted({}, [{...fallbackToAll, severities: ['minor']}]), []);
+  assert.deepEqual(alerted({}, [rule({channel_ids: ['off'], steps: [{}, {channel_ids: ['pager']}]})]), ['pager']);
+});
+
+test('the refused address is found in each of the node’s sentences, and the command is left out', () => {
+  for (let round = 0; round < 2000; ++round) {
+    const address = below(2) ? `10.${below(256)}.${below(256)}.${below(256)}` : `fd${below(90) + 10}::${below(65536).toString(16)}`;
+    const hint = `an administrator can open it: statushivectl settings set allow_targets ${['', '+', '10.0.0.0/8,::1,'][below(3)]}${address}`;
+    const refusal = `${address} is not public (private)`;
+    for (const text of [hint, `nas resolves to ${address} (private), which this server may not contact`, `This server may not contact ${address} (private)`]) {
+      assert.equal(blockedAddressIn(text), address);
+    }
+    assert.deepEqual([hint, `${refusal}; ${hint}`, refusal].map(withoutCommands), ['', refusal, refusal]);
+  }
+  for (const text of ['the operator can allow address ranges: allow_targets', 'set allow_targets +RANGE', 'allow_targets does not open them']) {
+    assert.equal(blockedAddressIn(text), undefined);
+  }
+  assert.deepEqual(['it is not public (cloud metadata)', 'it is not public (private)'].map(isCloudMetadata), [true, false]);
 });
