@@ -9,7 +9,7 @@ namespace statushive::checks {
 namespace {
 
 constexpr std::chrono::seconds start_up_patience_max{600};
-constexpr std::chrono::seconds next_run_wait_max{30};
+constexpr std::chrono::seconds short_wait{30};
 /// A job whose clock is ahead by so much has not missed the run that it just made.
 constexpr std::chrono::seconds job_clock_slack{5};
 
@@ -21,32 +21,33 @@ std::optional<timestamp> due_after(timestamp last, const monitor_spec& spec) {
                               wall_clock(spec.time_zone.empty() ? "UTC" : spec.time_zone));
 }
 
-/// Added to a grace period that starts again, so that a frequent job gets to its next run.
-std::chrono::seconds next_run_wait(const monitor_spec& spec) {
-  if (!spec.cron.empty()) return next_run_wait_max;
-  return std::min<std::chrono::seconds>(spec.period.count() > 0 ? spec.period : spec.interval,
-                                        next_run_wait_max);
-}
-
-/// Until when a push that was due at `due` may be missing through the cluster's own fault.
-timestamp excused_until(timestamp due, const monitor_spec& spec, const push_reception& reception) {
-  const auto wait = next_run_wait(spec);
-  const timestamp deadline = due + spec.grace;
-  auto until = std::max<timestamp>(
-      deadline, reception.opened_at() + std::min(spec.grace, start_up_patience_max) + wait);
-  for (const auto& gap : reception.gaps()) {
-    if (gap.to < due - wait || gap.from > until) continue;
-    // Short gaps again and again must not put off a long grace period for ever.
-    const auto grace = gap.from <= deadline ? spec.grace : std::min(spec.grace, next_run_wait_max);
-    until = std::max<timestamp>(until, gap.to + grace + wait);
-  }
-  return until;
-}
-
 struct missed_push {
   timestamp due;
   check_failure why;
+  /// Added to a grace period that starts again, so that a frequent job gets to its next run.
+  std::chrono::seconds next_run_wait{};
 };
+
+std::chrono::seconds next_run_wait_of(const monitor_spec& spec) {
+  const auto period = spec.period.count() > 0 ? spec.period : spec.interval;
+  return spec.cron.empty() && period <= short_wait ? period : std::chrono::seconds(0);
+}
+
+/// Until when the push may be missing through the cluster's own fault.
+timestamp excused_until(const missed_push& missed, std::chrono::seconds grace,
+                        const push_reception& reception) {
+  const auto wait = missed.next_run_wait;
+  const timestamp deadline = missed.due + grace;
+  auto until = std::max<timestamp>(
+      deadline, reception.opened_at() + std::min(grace, start_up_patience_max) + wait);
+  for (const auto& gap : reception.gaps()) {
+    if (gap.from > until) continue;
+    // Short gaps again and again must not put off a long grace period for ever.
+    const auto again = gap.from <= deadline ? grace : std::min(grace, short_wait);
+    until = std::max<timestamp>(until, gap.to + again + wait);
+  }
+  return until;
+}
 
 std::optional<missed_push> lateness(const monitor_spec& spec, const push_state& heard,
                                     timestamp since, timestamp now) {
@@ -56,7 +57,8 @@ std::optional<missed_push> lateness(const monitor_spec& spec, const push_state& 
   }
   const auto due = due_after(heard.ended_at.value_or(since), spec);
   if (due && now > *due + spec.grace)
-    return missed_push{*due, failure_for(failure_reason::push_late, {rfc3339(*due)})};
+    return missed_push{*due, failure_for(failure_reason::push_late, {rfc3339(*due)}),
+                       next_run_wait_of(spec)};
   return {};
 }
 
@@ -95,7 +97,7 @@ check_outcome judge_pushes(const monitor& subject, push_state heard, timestamp n
   // A push that was accepted just before still changes the state.
   if (!reception.is_open() && (late || subject.standing.state == monitor_state::up))
     return pushes_not_accepted();
-  if (late && now > excused_until(late->due, spec, reception))
+  if (late && now > excused_until(*late, spec.grace, reception))
     return found(check_result::down, late->why);
   if (late || !heard.ended_at) return found(check_result::no_data, failure_for(push_awaited));
   if (spec.degraded_over.count() > 0 && heard.end.took > spec.degraded_over)

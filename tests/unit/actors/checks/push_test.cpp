@@ -120,8 +120,8 @@ BOOST_FIXTURE_TEST_CASE(there_is_no_data_while_the_cluster_cannot_accept_pushes,
 BOOST_FIXTURE_TEST_CASE(the_whole_grace_starts_again_after_pushes_were_refused, hourly_job) {
   subject.spec.grace = 30min;
   refuse_pushes(59min, 2h);
-  BOOST_TEST(after(2h + 30min + 30s) == failure_reason::push_awaited);
-  BOOST_TEST(after(2h + 30min + 31s) == failure_reason::push_late);
+  BOOST_TEST(after(2h + 30min) == failure_reason::push_awaited);
+  BOOST_TEST(after(2h + 30min + 1s) == failure_reason::push_late);
 }
 
 BOOST_FIXTURE_TEST_CASE(a_job_with_a_short_grace_gets_to_its_next_run, hourly_job) {
