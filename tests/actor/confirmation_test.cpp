@@ -2,6 +2,7 @@
 
 #include "actors/confirmation/check_messages.hpp"
 #include "actors/confirmation/witness.hpp"
+#include "actors/outage/kept_failure.hpp"
 #include "one_monitor.hpp"
 
 namespace statushive::tests {
@@ -188,6 +189,36 @@ BOOST_AUTO_TEST_CASE(a_node_that_is_cut_off_has_no_data_instead_of_outages) {
   }
   BOOST_TEST(spoiled > 10U);
   check_slots();
+}
+
+BOOST_AUTO_TEST_CASE(a_node_that_is_cut_off_keeps_the_targets_own_wrong_answers) {
+  neighbours->renews = false;
+  for (auto& node : neighbours->nodes)
+    node.is_live = node.id == self;
+  advance(1s);  // Until the latest heartbeat is written.
+  const auto before = beats().size();
+  answer(down(failure_reason::http_status));
+  advance(1min + 2s);
+  const auto all = beats();
+  BOOST_TEST_REQUIRE(all.size() == before + 6);
+  for (size_t i = before; i < all.size(); ++i) {
+    BOOST_TEST((actors::evidence_of(all[i]) == actors::outage_evidence::kept_failure));
+    BOOST_TEST(all[i].attempt == (i == before ? 2 : 1));  // The first is looked at twice.
+  }
+  answer(down(failure_reason::connect_timeout));
+  advance(30s);
+  BOOST_TEST((actors::evidence_of(beats().back()) == actors::outage_evidence::none));
+  BOOST_TEST(state->proposed.empty());
+}
+
+BOOST_AUTO_TEST_CASE(silence_is_no_outage_for_a_node_that_is_cut_off_and_asks_nobody) {
+  state->update(subject.id, [](monitor& m) { m.spec.confirmations = 0; });
+  neighbours->renews = false;
+  answer(down(failure_reason::connect_timeout));
+  advance(1min);
+  for (const auto& beat : beats())
+    BOOST_TEST((beat.result != check_result::down));
+  BOOST_TEST((beats().back().result == check_result::no_data));
 }
 
 BOOST_AUTO_TEST_CASE(a_lease_from_before_the_cut_counts_for_nothing) {

@@ -49,7 +49,7 @@ BOOST_AUTO_TEST_CASE(without_the_lease_a_node_checks_on_and_proposes_nothing) {
   BOOST_TEST(counters.transitions_pending == 0U);
 }
 
-BOOST_AUTO_TEST_CASE(an_outage_that_ended_before_the_lease_came_back_was_none) {
+BOOST_AUTO_TEST_CASE(an_outage_that_ended_before_the_lease_came_back_makes_no_transition) {
   lose_lease();
   answer(down());
   advance(30s);

@@ -1,4 +1,4 @@
-foreach(folder gateway identity checks notify)
+foreach(folder gateway identity checks notify outage)
   add_subdirectory(${folder})
 endforeach()
 statushive_tests(

@@ -134,6 +134,10 @@ BOOST_AUTO_TEST_CASE(a_second_factor_keeps_its_bytes) {
   expect_golden("accounts/set_second_factor", sample_second_factor(), decode_command);
 }
 
+BOOST_AUTO_TEST_CASE(a_late_outage_keeps_its_bytes) {
+  expect_golden("incidents/record_late_outage", sample_late_outage(), decode_command);
+}
+
 BOOST_AUTO_TEST_CASE(a_push_keeps_its_bytes) {
   expect_golden("checks/record_push", sample_push(), decode_command);
 }

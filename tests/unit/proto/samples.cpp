@@ -392,7 +392,10 @@ notification sample_notification() {
                           moment(2),
                           3,
                           incident_status::identified,
-                          "Ana"};
+                          "Ana",
+                          {},
+                          {},
+                          false};
   const channel_spec to{"Ops",
                         "ntfy",
                         {R"({"a":1})"},

@@ -111,6 +111,26 @@ BOOST_FIXTURE_TEST_CASE(a_day_shows_the_worst_of_each_half_hour, cached) {
   BOOST_TEST(!uptime_of(past, time.now() - 24h, time.now() - 3h).has_value());
 }
 
+BOOST_FIXTURE_TEST_CASE(a_late_outage_shows_in_a_history_that_was_already_cached, cached) {
+  const auto site = make_monitor("a");
+  const auto start = time.now();
+  turn(site.id, up, 100min);
+  const auto uptime = [&] {
+    const auto found = cache.find({&site.id, 1}).value();
+    return uptime_of(*found.at(0)->past(control.view()).value(), start, time.now()).value();
+  };
+  BOOST_TEST(uptime() == 10'000U);
+  heartbeat failed;
+  failed.monitor = site.number;
+  failed.slot = start + 10min;
+  failed.result = check_result::down;
+  failed.reason = failure_reason::http_status;
+  apply(record_late_outage{site.id, epoch(1), failed, start + 14min, start + 15min, 5,
+                           incident_id::make(start, random),
+                           incident_update_id::make(start, random)});
+  BOOST_TEST(uptime() == 9'500U);
+}
+
 BOOST_FIXTURE_TEST_CASE(outages_of_all_monitors_come_newest_first_in_pages, cached) {
   const std::vector ids{make_monitor("a").id, make_monitor("b").id};
   const auto begin = time.now();

@@ -31,7 +31,19 @@ struct rows_fixture : tests::store_fixture {
     creation.idempotency = idempotency{"key", "POST /api/monitors", std::string(32, 'b')};
     apply(creation);
     add_incidents(monitor);
+    add_late_outage();
     add_members();
+  }
+
+  void add_late_outage() {
+    const auto site = add_monitor("missed");
+    heartbeat failed;
+    failed.monitor = site.number;
+    failed.slot = now;
+    failed.result = check_result::down;
+    failed.reason = failure_reason::http_status;
+    apply(by_node(), record_late_outage{site.id, epoch(1), failed, now, now, 1,
+                                        make_id<incident_id>(), make_id<incident_update_id>()});
   }
 
   void add_members() {
@@ -97,6 +109,7 @@ BOOST_AUTO_TEST_CASE(every_row_that_commands_write_is_sound) {
                             table::monitors_by_activity,
                             table::monitor_counts,
                             table::transitions,
+                            table::late_outages,
                             table::monitors_by_number,
                             table::monitors_by_tag,
                             table::shards,
