@@ -269,6 +269,12 @@ BOOST_AUTO_TEST_CASE(a_command_says_which_builds_can_read_it) {
   BOOST_TEST(level_of(sample_push()) == 7u);
   BOOST_TEST(level_of(sample_second_factor()) == 8u);
   BOOST_TEST(level_of(sample_late_outage()) == 9u);
+  create_notification_rule fallback;
+  fallback.spec.is_fallback = true;
+  BOOST_TEST(required_feature_level(fallback) == 9u);
+  update_monitor described;
+  described.patch[&monitor_spec::description] = "See the runbook.";
+  BOOST_TEST(required_feature_level(described) == 9u);
   std::array<create_monitor, 3> newer;
   newer[0].spec.type = monitor_type::ping;
   newer[1].spec.method = http_method::put;

@@ -458,10 +458,12 @@ std::vector<command> sample_commands_of_notifications() {
       "America/Lima", {{moment(1), -300}}};
   auto patch = changes<channel_spec>::to(*one.trial);
   patch.forget(&channel_spec::warnings);
+  auto rule_patch = changes<notification_rule_spec>::to(rule);
+  rule_patch.forget(&notification_rule_spec::is_fallback);
   return commands_of({create_channel{one.channel, one.account, *one.trial},
                       update_channel{one.channel, patch},
                       delete_channel{one.channel}, create_notification_rule{id, one.account, rule},
-                      update_notification_rule{id, changes<notification_rule_spec>::to(rule)},
+                      update_notification_rule{id, rule_patch},
                       delete_notification_rule{id}, test_channel{one.channel, *one.trial},
                       retry_notification{one.id}, claim_notifications{one.channel, {one.id}},
                       record_deliveries{{{one.id, one.attempts.front(), moment(8), 1, one.kept}}},
