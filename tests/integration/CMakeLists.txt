@@ -72,6 +72,10 @@ if(STATUSHIVE_DASHBOARD)
   endforeach()
 endif()
 
+statushive_integration_test(faults/progress ${npm_run} ${npm_packages} ${CMAKE_BINARY_DIR}/tests/faults-progress
+                            faults/progress.mjs)
+set_tests_properties(integration/faults/progress PROPERTIES RUN_SERIAL ON)
+
 foreach(name IN LISTS suites_alone)
   set_tests_properties(integration/${name} PROPERTIES RUN_SERIAL ON)
 endforeach()
