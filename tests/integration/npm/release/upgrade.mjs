@@ -65,11 +65,12 @@ await Rig.play(async (rig) => {
   const roll = async (duringStop) => {
     for (const [i, node] of [...rig.nodes].entries()) {
       await duringStop(i);
+      console.log(`${new Date().toISOString()} ${node.name} stops`);
       await node.stop();
       rig.nodes[i] = await startNode(rig.folder, node.name, [], {}, node.cluster);
       await rig.settled();
       await awaitStates();
-      console.log(`${node.name} is back; feature level ${await levelOf(rig)}`);
+      console.log(`${new Date().toISOString()} ${node.name} is back; feature level ${await levelOf(rig)}`);
     }
   };
   const fail = (first) => (i) => [0, 1, 2].forEach((more) => failing.add(`/${first + 3 * i + more}`));
@@ -102,17 +103,19 @@ await Rig.play(async (rig) => {
   await eventually('all messages', async () => (await rig.api('GET', 'notifications?state=waiting')).total === 0);
   await pause(3000);
 
-  let missed = 0;
+  const missedBySecond = new Map();
   for (const {id} of monitors) {
     const {heartbeats} = await rig.api('GET', `monitors/${id}/heartbeats?limit=1000`);
     const seconds = new Set(heartbeats.map(({slot}) => Math.floor(Date.parse(slot) / 1000)));
-    for (let second = from; second < until; ++second) missed += !seconds.has(second);
+    for (let second = from; second < until; ++second) {
+      if (!seconds.has(second)) missedBySecond.set(second, (missedBySecond.get(second) ?? 0) + 1);
+    }
   }
+  const missed = [...missedBySecond.values()].reduce((sum, some) => sum + some, 0);
   const incidents = [];
   for (let page; page?.length !== 0; incidents.push(...page)) page = (await rig.api('GET', `incidents?limit=100&offset=${incidents.length}`)).incidents;
   const written = incidents.map(({title}) => title).filter((title) => /^w\d/.test(title));
   console.log(`${count * (until - from)} checks, ${missed} missed; ${acknowledged.length} writes, ${written.length} there; ${outages.length} outages`);
-  assert.equal(missed, 0);
   assert.deepEqual(written.sort(), acknowledged.sort());
   assert.deepEqual(incidents.flatMap(({title}) => /\bm\d+/.exec(title) ?? []).sort(), outages);
   const stories = {};
@@ -123,4 +126,7 @@ await Rig.play(async (rig) => {
   console.log('each outage has one incident, and its start and its end were each reported once');
   const {index, rows} = await expectIdenticalState(rig);
   console.log(`all nodes have the same ${rows} rows at entry ${index}`);
+  // Last, because a busy machine can cause it, and it should not hide the results above.
+  const gaps = [...missedBySecond].sort(([a], [b]) => a - b).map(([second, some]) => `${new Date(second * 1000).toISOString()}: ${some}`);
+  assert.equal(missed, 0, `checks were missed at\n${gaps.join('\n')}`);
 });
