@@ -1,6 +1,6 @@
 import {ChevronLeft} from 'lucide';
 import type {ComponentChildren, VNode} from 'preact';
-import {useEffect, useRef} from 'preact/hooks';
+import {useEffect, useLayoutEffect, useRef} from 'preact/hooks';
 
 import type {State} from '../api/types';
 import {screenTitle} from '../frame/attention';
@@ -25,9 +25,13 @@ export function Head({title, state, back, below, children}: HeadProps): VNode {
   useEffect(() => {
     screenTitle.value = isolated(title);
   }, [title]);
-  useEffect(() => {
-    if (document.activeElement?.closest('main input, main textarea, dialog')) return;
-    (document.querySelector<HTMLElement>('main [autofocus]') ?? heading.current)?.focus({preventScroll: true});
+  useLayoutEffect(() => {
+    // In the next frame, because the browser handles `autofocus` just before it, and complains if we came first.
+    const frame = requestAnimationFrame(() => {
+      if (document.activeElement?.closest('main input, main textarea, dialog')) return;
+      (document.querySelector<HTMLElement>('main [autofocus]') ?? heading.current)?.focus({preventScroll: true});
+    });
+    return (): void => cancelAnimationFrame(frame);
   }, []);
   return (
     <header class="head">
