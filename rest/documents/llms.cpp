@@ -142,13 +142,14 @@ class reference_writer {
   }
 
   /// A long list of choices is told once. The brief text leaves the ranges of read-only fields, and
-  /// the longest lists of their choices, to the full one.
+  /// the longest lists of choices, to the full one.
   std::string told_type(const field& about) {
     constexpr size_t long_list = 12;
     constexpr size_t longest_list = 30;
-    if (is_bare(about) && (about.type == field_type::integer || about.type == field_type::text ||
-                           about.choices.size() > longest_list))
+    if (is_bare(about) && (about.type == field_type::integer || about.type == field_type::text))
       return plain_type(about) + (about.is_nullable ? " or `null`" : "");
+    if (extent_ == llms_extent::brief && about.choices.size() > longest_list)
+      return "a choice listed in the full text";
     auto text = type_text(about, routes_, words_);
     if (about.type == field_type::boolean && !about.is_nullable) return "boolean";
     constexpr std::string_view needless = "text of ";  // "1 to 200 characters" says it.
