@@ -185,7 +185,7 @@ BOOST_AUTO_TEST_CASE(alerts_and_dashboard_ask_for_what_a_node_of_a_cluster_has) 
   BOOST_TEST(tests::complaint_about_metrics(text) == "");
   // None can name an account, a user, a monitor or an address.
   const std::set<std::string> known{
-      "database", "direction", "le",    "limit",  "method", "outcome", "peer",  "queue", "reason",
+      "database", "direction", "le",    "limit",  "method", "outcome", "part", "peer",  "queue", "reason",
       "result",   "route",     "sense", "source", "state",  "status",  "table", "type",  "version"};
   std::set<std::string> labels;
   const exposition_lines shown(text);
