@@ -20,8 +20,8 @@ async function logIn({base, email, password}) {
 async function probeRoutes(base, contract) {
   const complaints = [];
   for (const [path, own] of Object.entries(contract.document.paths)) {
-    // For other methods the `bulk` of /api/monitors/bulk is an id.
-    const item = {...contract.document.paths[path.replace(/bulk$/, '{id}')], ...own};
+    // For other methods the last part of /api/monitors/bulk and /api/channels/test is an id.
+    const item = {...contract.document.paths[path.replace(/(?<=\/monitors\/)bulk$|(?<=\/channels\/)test$/, '{id}')], ...own};
     const described = methods.filter((one) => item[one]);
     const allowed = [...described.map((one) => one.toUpperCase()), 'OPTIONS'];
     if (item.get) allowed.push('HEAD');

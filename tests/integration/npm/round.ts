@@ -162,6 +162,7 @@ async function incidents(api: Api) {
 
 async function channels(api: Api) {
   await done(api.GET('/api/channel-types'));
+  await done(api.GET('/api/alert-coverage'));
   const {channel} = await done(api.POST('/api/channels', {
     body: {name: 'Ops', type: 'webhook', settings: {url: 'http://localhost:1/'}},
   }));
