@@ -1,4 +1,5 @@
 #include <functional>
+#include <ranges>
 #include <string>
 #include <vector>
 
@@ -81,9 +82,9 @@ struct missed_outages : tests::store_fixture {
   [[nodiscard]] std::string history() const {
     std::string text;
     const auto all = state_history_of(view(), site.number, 100).value();
-    for (auto one = all.rbegin(); one != all.rend(); ++one) {
+    for (const auto& one : std::views::reverse(all)) {
       if (!text.empty()) text += ' ';
-      text.append(name_of(one->to)).append("@").append(std::to_string((one->at - start) / 1s));
+      text.append(name_of(one.to)).append("@").append(std::to_string((one.at - start) / 1s));
     }
     return text;
   }
