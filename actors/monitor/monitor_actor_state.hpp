@@ -66,6 +66,7 @@ struct monitor_actor_state {
   std::unique_ptr<heartbeat> failure;
   uint32_t confirmation_token = 0;
   steady_time confirm_again_at;
+  failure_reason confirmed_reason = failure_reason::none;  ///< Of the failure last asked about.
   std::vector<decltype(check_wanted::answer)> askers;  ///< As many as trials_max lets through.
   bool is_pushed = false;                              ///< Since the slot in hand began.
   /// Of the slot in hand: what had passed when the monitor was made or changed. That is no
@@ -111,7 +112,7 @@ struct monitor_actor_state {
   void give_up_lost_check(moment at);
   /// Records what a check of the slot found, or repeats the check.
   void conclude(const slot_check& ended, heartbeat beat, moment at);
-  [[nodiscard]] bool is_to_confirm(bool is_news, moment at) const;
+  [[nodiscard]] bool is_to_confirm(bool is_news, failure_reason reason, moment at) const;
   void repeat(const slot_check& ended, moment at);
   /// False where another look is not needed: the failure is no news, or was seen twice.
   [[nodiscard]] bool looks_again(moment at);

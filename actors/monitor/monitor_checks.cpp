@@ -239,7 +239,7 @@ void monitor_actor_state::conclude(const slot_check& ended, heartbeat beat, mome
     repeat(ended, at);
   } else if (is_spoiled && is_next_slot_far() && attempts.spoil()) {
     repeat(ended, at);
-  } else if (beat.result == check_result::down && is_to_confirm(is_news, at)) {
+  } else if (beat.result == check_result::down && is_to_confirm(is_news, beat.reason, at)) {
     check = ended;
     check.token = 0;
     check.ended = at.steady;
@@ -250,10 +250,10 @@ void monitor_actor_state::conclude(const slot_check& ended, heartbeat beat, mome
 }
 
 /// An outage is confirmed now and then while it lasts: others may reach the target again, or this
-/// node may have it from one that did not.
-bool monitor_actor_state::is_to_confirm(bool is_news, moment at) const {
-  return is_news ||
-         (transitions->standing().state == monitor_state::down && at.steady >= confirm_again_at);
+/// node may have it from one that did not. A failure with another reason may be this node's own.
+bool monitor_actor_state::is_to_confirm(bool is_news, failure_reason reason, moment at) const {
+  return is_news || (transitions->standing().state == monitor_state::down &&
+                     (at.steady >= confirm_again_at || reason != confirmed_reason));
 }
 
 void monitor_actor_state::repeat(const slot_check& ended, moment at) {
@@ -302,6 +302,7 @@ void monitor_actor_state::on_judged(failure_judged& judged) {
   auto beat = std::move(*std::exchange(failure, nullptr));
   auto witnesses = seen_by(judged.reports, beat);
   confirm_again_at = at.steady + confirmation_age_max;
+  confirmed_reason = beat.reason;
   // An answer that is so late was read by a node that stood still.
   const bool is_late = at.steady - check.ended > 2 * spec.timeout + outcome_delay_max;
   const bool is_unconfirmed = judged.verdict == failure_verdict::unconfirmed;

@@ -72,6 +72,29 @@ BOOST_AUTO_TEST_CASE(an_outage_that_another_node_sees_too_is_committed_with_its_
   check_slots();
 }
 
+BOOST_AUTO_TEST_CASE(a_node_that_loses_its_route_during_an_outage_does_not_prolong_it) {
+  answer(down());
+  others_see(down());
+  next_slot();
+  BOOST_TEST_REQUIRE((committed_state() == monitor_state::down));
+  answer(down(failure_reason::connect_timeout));
+  others_see(up());
+  next_slot();
+  advance(1s);  // Until its heartbeat is written.
+  BOOST_TEST((beats().back().result == check_result::up));
+  BOOST_TEST((committed_state() == monitor_state::up));
+}
+
+BOOST_AUTO_TEST_CASE(an_outage_that_changes_its_reason_is_confirmed_once_more) {
+  answer(down());
+  others_see(down());
+  next_slot();
+  answer(down(failure_reason::connect_timeout));
+  advance(2min);
+  BOOST_TEST((committed_state() == monitor_state::down));
+  BOOST_TEST(neighbours->asked.size() == 2U);
+}
+
 BOOST_AUTO_TEST_CASE(an_outage_that_goes_on_for_this_node_alone_ends_within_minutes) {
   answer(down());
   others_see(down());
