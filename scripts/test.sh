@@ -3,6 +3,9 @@
 # With arguments, only the tests that they choose for ctest: scripts/test.sh -L unit
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
+. scripts/platform.sh
+choose_platform
+[ "$platform" = native ] || exec scripts/test_in_container.sh "$platform" "$@"
 
 took=()
 trap 'printf "%s\n" "== what took how long" "${took[@]}"' EXIT
