@@ -1,19 +1,15 @@
 #!/usr/bin/env bash
 # Installs the Debian packages of scripts/packages.txt: install_packages.sh GROUP...
-# Only libraft comes from bookworm-backports (bookworm's own 0.15.0 can lose acknowledged writes): a pin prefers it
-# there; every other package of that suite stays at apt's priority of 100, below the stable suite's 500.
+# On Debian 12, libraft comes from bookworm-backports (bookworm's own 0.15.0 can lose acknowledged writes): a pin prefers
+# it there; every other package of that suite stays at apt's priority of 100, below the stable suite's 500.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 groups=("$@")
 [ ${#groups[@]} -gt 0 ] || { echo "usage: install_packages.sh build|test|backport ..." >&2; exit 2; }
 
+listed=$("$here/list_packages.sh" "${groups[@]}")
+mapfile -t wanted <<<"$listed"
 . /etc/os-release
-[ "${VERSION_CODENAME:-}" = bookworm ] || { echo "error: this script knows Debian 12 (bookworm), not ${PRETTY_NAME:-this system}" >&2; exit 1; }
-
-wanted=()
-for group in "${groups[@]}"; do
-  while read -r name; do wanted+=("$name"); done < <(sed 's/#.*//' "$here/packages.txt" | awk -v g="$group" '$2 == g { print $1 }')
-done
 
 missing=()
 for name in "${wanted[@]}"; do
@@ -31,7 +27,7 @@ fi
 
 "${root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get -qq update
 
-if [[ " ${missing[*]} " == *" libraft-dev "* ]]; then
+if [[ $VERSION_CODENAME == bookworm && " ${missing[*]} " == *" libraft-dev "* ]]; then
   "${root[@]}" tee /etc/apt/preferences.d/statushive-backports >/dev/null <<'PIN'
 Package: libraft-dev libraft0
 Pin: release n=bookworm-backports

@@ -3,7 +3,7 @@
 # Installed, they would start with the machine, an SSH server among them.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
-wanted=$(awk '$2 == "server" { print $1 }' scripts/packages.txt)
+wanted=$(scripts/list_packages.sh server)
 [ "$(cat build/servers/unpacked 2>/dev/null)" != "$wanted" ] || exit 0
 rm -rf build/servers
 mkdir -p build/servers
