@@ -9,14 +9,17 @@ if ! git cat-file -e "$since^{commit}" 2>/dev/null; then
   exit 0
 fi
 # Moves are followed from commit to commit: a file may have changed beyond recognition since.
-is_new() {
-  ! git cat-file -e "HEAD:$1" 2>/dev/null || [ -n "$(git log --follow --format=%h --diff-filter=AC "$since.." -- "$1")" ]
+moved_old_files() {
+  git log --reverse --format= --name-status --find-renames -l9999 --diff-filter=ADR "$since.." | awk -F '\t' '
+    $1 == "A" { added[$2] }
+    $1 ~ /^R/ { if ($2 in added) added[$3]; else moved[$3] }
+    $1 != "A" { delete moved[$2] }
+    END { for (file in moved) if (!(file in added)) print file }'
 }
-files=()
-while read -r file; do
-  if is_new "$file"; then files+=("$file"); fi
-done < <(git diff --name-only --diff-filter=A --find-renames=40% -l9999 "$since" -- '*.cpp' '*.hpp'
-         git ls-files --others --exclude-standard -- '*.cpp' '*.hpp')
+mapfile -t files < <({
+  git diff --name-only --diff-filter=A --find-renames=40% -l9999 "$since" -- '*.cpp' '*.hpp'
+  git ls-files --others --exclude-standard -- '*.cpp' '*.hpp'
+} | grep -vxFf <(moved_old_files))
 [ ${#files[@]} -gt 0 ] || { echo "lint: no file is new"; exit 0; }
 echo "lint: ${#files[@]} new files"
 code=0
