@@ -32,7 +32,7 @@ build/npm/node_modules/.bin/prettier --log-level warn --check 'rest/dashboard/**
 # A build folder of its own, with the benchmarks, in which only generated and precompiled headers are made.
 build=build/lint
 cmake --preset work -B "$build" -DSTATUSHIVE_UNITY=ON -DSTATUSHIVE_BENCH=ON -DSTATUSHIVE_WERROR=OFF -DCCACHE_PROGRAM= \
-  -DSTATUSHIVE_DASHBOARD=OFF >/dev/null
+  -DSTATUSHIVE_DASHBOARD=OFF -DSTATUSHIVE_TEST_BATCH_SIZE=40 >/dev/null
 made() { ninja -C "$build" -t targets all | sed -nE "s/^([^/][^:]*\.$1):.*/\1/p"; }
 made 'pb\.h' | xargs ninja -C "$build" >/dev/null
 # By their commands alone: ninja would build the libraries below them first.

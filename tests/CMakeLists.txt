@@ -1,14 +1,21 @@
 set(leak_options LSAN_OPTIONS=suppressions=${CMAKE_CURRENT_SOURCE_DIR}/leaks.supp:print_suppressions=0)
 
+# A whole folder at a time is fastest for a full build. Small batches are faster after a change to one test.
+set(batch_size 8)
+if(STATUSHIVE_SANITIZE)
+  set(batch_size 40)
+endif()
+set(STATUSHIVE_TEST_BATCH_SIZE ${batch_size} CACHE STRING "How many test sources are compiled at a time")
+
 # statushive_tests(unit/storage/heartbeat SUITES journal_marks ... [SOURCES tables_fixture.cpp ...] LINK storage_heartbeat ...
-#                  [TIMEOUT seconds])
+#                  [APART other_fixture.cpp ...] [TIMEOUT seconds])
 #
 # The tests of a folder, as one program: journal_marks_test.cpp holds the suite journal_marks_test and nothing outside
 # of it, and is the test unit/storage/heartbeat/journal_marks of CTest. The first word of the name is its label. It
 # counts for two, since ctest is run with twice as many jobs as there are cores: integration tests mostly wait.
 function(statushive_tests name)
-  cmake_parse_arguments(arg "" "TIMEOUT" "SUITES;SOURCES;LINK" ${ARGN})
-  statushive_program(${name} SUITES ${arg_SUITES} SOURCES ${arg_SOURCES} LINK ${arg_LINK})
+  cmake_parse_arguments(arg "" "TIMEOUT" "SUITES;SOURCES;APART;LINK" ${ARGN})
+  statushive_program(${name} SUITES ${arg_SUITES} SOURCES ${arg_SOURCES} APART ${arg_APART} LINK ${arg_LINK})
   string(REPLACE "/" "_" target ${name}_test)
   string(REGEX MATCH "^[a-z]+" label ${name})
   if(NOT arg_TIMEOUT)
@@ -22,10 +29,11 @@ function(statushive_tests name)
 endfunction()
 
 # The program of a folder's suites. Most of what a test costs is reading the same headers and making the same templates,
-# so eight files are compiled at a time: a suite is a namespace, which keeps a file's names and using-directives its own.
-# SOURCES have no suites and are compiled one by one.
+# so many files are compiled at a time: a suite is a namespace, which keeps a file's names and using-directives its own.
+# SOURCES have no suites. They come last, where no suite sees their local names. Those that are also in APART are
+# compiled by themselves, because they have a local name that another source has too.
 function(statushive_program name)
-  cmake_parse_arguments(arg "" "" "SUITES;SOURCES;LINK" ${ARGN})
+  cmake_parse_arguments(arg "" "" "SUITES;SOURCES;APART;LINK" ${ARGN})
   string(REPLACE "/" "_" target ${name}_test)
   list(TRANSFORM arg_SUITES APPEND _test.cpp)
   add_executable(${target} ${arg_SUITES} ${arg_SOURCES})
@@ -33,8 +41,8 @@ function(statushive_program name)
   set_target_properties(${target} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests
                                              STATUSHIVE_TEST_SOURCES ON
                                              UNITY_BUILD ${STATUSHIVE_UNITY}
-                                             UNITY_BUILD_BATCH_SIZE 8)
-  set_source_files_properties(${arg_SOURCES} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+                                             UNITY_BUILD_BATCH_SIZE ${STATUSHIVE_TEST_BATCH_SIZE})
+  set_source_files_properties(${arg_APART} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
   target_precompile_headers(${target} REUSE_FROM tests_main)
 endfunction()
 
@@ -42,6 +50,7 @@ endfunction()
 function(statushive_fixture name)
   cmake_parse_arguments(arg "" "" "SOURCES;LINK" ${ARGN})
   add_library(${name} STATIC ${arg_SOURCES})
+  set_target_properties(${name} PROPERTIES UNITY_BUILD ${STATUSHIVE_UNITY})
   target_include_directories(${name} PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
   target_link_libraries(${name} PUBLIC tests_flags tests_support ${arg_LINK} PRIVATE statushive_warnings)
 endfunction()

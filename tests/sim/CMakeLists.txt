@@ -4,6 +4,7 @@ statushive_tests(
   SOURCES cluster_checks.cpp cluster_node.cpp cluster_simulation.cpp consensus_world.cpp heartbeat_checks.cpp
           heartbeat_oracle.cpp heartbeat_simulation.cpp heartbeat_world.cpp journal_notes.cpp memory_journal.cpp
           replication_node.cpp replication_simulation.cpp stored_rows.cpp
+  APART cluster_simulation.cpp heartbeat_checks.cpp replication_node.cpp
   LINK cluster_consensus cluster_replication storage_heartbeat tests_support_cluster tests_support_members
        tests_support_network tests_support_storage
   TIMEOUT 3000)

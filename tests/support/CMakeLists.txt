@@ -1,3 +1,5 @@
+set(CMAKE_UNITY_BUILD ${STATUSHIVE_UNITY})
+
 statushive_library(
   tests/support
   HEADERS environment_number.hpp eventually.hpp exposition_lines.hpp fleet_model.hpp golden_text.hpp raw_http.hpp seeded_random.hpp temporary_directory.hpp virtual_clock.hpp
@@ -54,8 +56,9 @@ add_library(tests_support_control STATIC cluster/control_nodes.cpp cluster/threa
 target_link_libraries(tests_support_control PUBLIC tests_support cluster_control PRIVATE statushive_warnings)
 
 # Misbehaving HTTP and HTTPS servers and a name server, for whoever checks or connects.
-add_library(tests_support_servers STATIC servers/dns_server.cpp servers/odd_response.cpp servers/odd_server.cpp
-                                         servers/tls_server.cpp)
+# odd_response.cpp comes last, because its local names hide functions of the C library.
+add_library(tests_support_servers STATIC servers/dns_server.cpp servers/odd_server.cpp servers/tls_server.cpp
+                                         servers/odd_response.cpp)
 target_link_libraries(tests_support_servers PUBLIC tests_support OpenSSL::SSL Threads::Threads
                       PRIVATE statushive_warnings)
 
