@@ -9,9 +9,12 @@ import {eventually} from '../rig.mjs';
 
 export const unpacked = path.join(process.env.STATUSHIVE_SOURCE_DIR, 'build/servers');
 
+/// PostgreSQL's programs are in a folder that is named after its major version.
+const postgresFolders = (root) => fs.readdirSync(`${root}/usr/lib/postgresql`).map((version) => `lib/postgresql/${version}/bin`);
+
 /// For the programs below `root`, with the libraries that the machine lacks.
 export const environmentAt = (root) => ({
-  PATH: ['bin', 'sbin', 'lib/postgresql/15/bin'].map((one) => `${root}/usr/${one}:`).join('') + process.env.PATH,
+  PATH: ['bin', 'sbin', ...postgresFolders(root)].map((one) => `${root}/usr/${one}:`).join('') + process.env.PATH,
   LD_LIBRARY_PATH: fs.readdirSync(`${root}/usr/lib`).filter((one) => one.includes('-linux-')).map((one) => `${root}/usr/lib/${one}`).join(':'),
 });
 
