@@ -11,8 +11,6 @@ set(npm_packages ${CMAKE_SOURCE_DIR}/build/npm)
 set(integration_suites
     accounts api automatic_incidents backup clock_steps cluster cluster_faults conventions ctl daemon error_codes events
     history incidents metrics one_node own_trouble plans public_page public_page_browser status_pages released)
-# Those that take the whole machine, or measure how long something takes.
-set(suites_alone clock_steps cluster_faults events own_trouble public_page_browser)
 
 statushive_program(
   integration
@@ -34,13 +32,13 @@ endfunction()
 foreach(suite IN LISTS integration_suites)
   statushive_integration_test(${suite} $<TARGET_FILE:integration_test> --log_level=message --run_test=${suite}_test)
 endforeach()
-set_tests_properties(integration/cluster_faults integration/own_trouble PROPERTIES TIMEOUT 900)
+set_tests_properties(integration/cluster_faults integration/own_trouble PROPERTIES TIMEOUT 900
+                     SKIP_REGULAR_EXPRESSION "SKIPPED: ")
 
 # What the node says about its API, checked with tools from npm (tests/integration/npm).
 statushive_integration_test(documents ${npm_run} ${npm_packages} ${CMAKE_BINARY_DIR}/tests/documents)
 statushive_integration_test(page_samples ${npm_run} ${npm_packages} ${CMAKE_BINARY_DIR}/tests/status-pages status-pages)
-# A browser waits 30 s for a page, which a busy machine may need.
-set_tests_properties(integration/documents integration/page_samples PROPERTIES TIMEOUT 900 RUN_SERIAL ON)
+set_tests_properties(integration/documents integration/page_samples PROPERTIES TIMEOUT 900)
 set_property(TEST integration/page_samples APPEND PROPERTY
              ENVIRONMENT STATUSHIVE_SAMPLE_PAGES=$<TARGET_FILE:write_sample_pages>)
 
@@ -61,21 +59,28 @@ foreach(name IN LISTS scripts)
   string(REPLACE / - folder ${name})
   statushive_integration_test(${name} ${npm_run} ${npm_packages} ${CMAKE_BINARY_DIR}/tests/${folder} ${name}.mjs)
 endforeach()
-# It measures time-outs, and needs namespaces.
-set_tests_properties(integration/checks/reasons PROPERTIES RUN_SERIAL ON SKIP_RETURN_CODE 77)
+set_tests_properties(integration/checks/reasons PROPERTIES SKIP_RETURN_CODE 77)
 
 if(STATUSHIVE_DASHBOARD)
   foreach(name alerts api budgets faults first_minute pure screens-en screens-fr types)
     string(REGEX REPLACE "^([a-z_]+)-?(.*)" "dashboard/\\1.mjs;\\2" script ${name})
     statushive_integration_test(dashboard/${name} ${npm_run} ${npm_packages} ${CMAKE_BINARY_DIR}/tests/dashboard-${name} ${script})
-    set_tests_properties(integration/dashboard/${name} PROPERTIES TIMEOUT 900 PROCESSORS 2)
+    set_tests_properties(integration/dashboard/${name} PROPERTIES TIMEOUT 900 PROCESSORS 2 COST 100)
   endforeach()
 endif()
 
 statushive_integration_test(faults/progress ${npm_run} ${npm_packages} ${CMAKE_BINARY_DIR}/tests/faults-progress
                             faults/progress.mjs)
-set_tests_properties(integration/faults/progress PROPERTIES RUN_SERIAL ON)
 
-foreach(name IN LISTS suites_alone)
-  set_tests_properties(integration/${name} PROPERTIES RUN_SERIAL ON)
-endforeach()
+# What these tests start. scripts/test.sh builds it first, and everything else while they run.
+add_custom_target(integration_programs DEPENDS integration_test statushived statushivectl write_sample_pages)
+
+# The order. CTest begins with the highest COST, and knows no costs in a new build folder. The tests that wait the most
+# come first, because the rest of the build uses the time that they leave.
+# One takes the whole machine, and the other measures time-outs.
+set_tests_properties(integration/cluster_faults integration/checks/reasons PROPERTIES RUN_SERIAL ON COST 400)
+# These have deadlines or a browser, so they count for two of the four tests that two cores run at a time.
+set_tests_properties(integration/own_trouble PROPERTIES PROCESSORS 2 COST 300)
+set_tests_properties(integration/clock_steps integration/events integration/faults/progress PROPERTIES PROCESSORS 2 COST 200)
+set_tests_properties(integration/documents integration/page_samples integration/public_page_browser
+                     PROPERTIES PROCESSORS 2 COST 100)

@@ -273,7 +273,7 @@ void world::disturb(int kind) {
 
 BOOST_AUTO_TEST_CASE(nothing_acknowledged_is_lost_and_nothing_counts_twice) {
   if (!machine_network::is_permitted()) {
-    BOOST_TEST_MESSAGE("skipped: no network namespaces here; cluster_test runs on loopback");
+    BOOST_TEST_MESSAGE("SKIPPED: cluster_faults " << machine_network::requirement);
     return;
   }
   world all;

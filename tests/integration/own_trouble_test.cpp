@@ -189,7 +189,7 @@ struct world {
 
 BOOST_AUTO_TEST_CASE(a_node_that_cannot_see_takes_no_site_down) {
   if (!machine_network::is_permitted()) {
-    BOOST_TEST_MESSAGE("skipped: no network namespaces here; actor/sight has the decisions");
+    BOOST_TEST_MESSAGE("SKIPPED: own_trouble " << machine_network::requirement);
     return;
   }
   world all;

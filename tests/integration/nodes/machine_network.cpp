@@ -39,7 +39,8 @@ void must(const std::string& command) {
 }  // namespace
 
 bool machine_network::is_permitted() {
-  return ::geteuid() == 0 && run({"unshare", "--net", "nft", "list", "ruleset"}).exit_code == 0;
+  return ::geteuid() == 0 &&
+         run({"unshare", "--net", "--mount", "nft", "list", "ruleset"}).exit_code == 0;
 }
 
 machine_network::machine_network(size_t machines) {

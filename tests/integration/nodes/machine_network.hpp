@@ -16,6 +16,9 @@ class machine_network {
  public:
   /// Whether this process may make namespaces.
   [[nodiscard]] static bool is_permitted();
+  /// What a test that is skipped for lack of that says after its name.
+  static constexpr const char* requirement =
+      "needs root and the right to make network and mount namespaces";
 
   /// Moves the calling thread, and those that it starts later, into the test's namespace. One
   /// object for each process, made before any other thread.

@@ -10,8 +10,9 @@ import {startWorld} from './world.mjs';
 if (!process.env.STATUSHIVE_IS_APART) {
   const apart = (...command) => spawnSync('unshare', ['--net', '--mount', ...command],
                                           {stdio: 'inherit', env: {...process.env, STATUSHIVE_IS_APART: '1'}}).status ?? 1;
-  const skipped = 77;
-  process.exit(apart('true') === 0 ? apart(...process.argv) : skipped);
+  if (apart('true') === 0) process.exit(apart(...process.argv));
+  console.log('SKIPPED: checks/reasons needs root and the right to make network and mount namespaces');
+  process.exit(77);
 }
 
 const [web, secure, odd] = ['http://www.shop.test', 'https://www.shop.test', 'http://www.shop.test:81'];
