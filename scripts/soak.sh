@@ -1,7 +1,9 @@
 #!/usr/bin/env bash
 # What takes too long for scripts/test.sh, optimised: 200 seeds of each simulation, or as many as the first argument
 # says; 20 rounds of faults on real nodes, or as many as the second says; the black-box fault test, which needs root;
-# and every source compiled by itself. SIM_SEED in the environment replays one seed.
+# the repeats; and every source compiled by itself. SIM_SEED in the environment replays one seed.
+# `soak.sh repeats [CTEST OPTIONS]` runs only the repeats: those tests of test.sh that know more seeds, or more themes
+# and widths, with all of them and with the sanitizers.
 # `soak.sh faults [OPTIONS]` runs only the fault test; --help lists its options. If STATUSHIVE_BIN_DIR names ready
 # binaries, it builds nothing.
 set -euo pipefail
@@ -13,6 +15,13 @@ fault_test() {
   node "$root/tests/integration/npm/faults/run.mjs" --output "$root/build/faults" "$@"
 }
 
+repeats() { STATUSHIVE_REPEATS=1 "$root/scripts/test.sh" -L repeats "$@"; }
+
+if [ "${1:-}" = repeats ]; then
+  shift
+  repeats "$@"
+  exit
+fi
 if [ "${1:-}" = faults ]; then
   shift
   if [ -z "${STATUSHIVE_BIN_DIR:-}" ] && [ "${1:-}" != --help ]; then "$root/scripts/quickstart.sh" --no-start; fi
@@ -31,6 +40,7 @@ STATUSHIVE_BIN_DIR=$PWD/build/release/bin STATUSHIVE_FAULT_ROUNDS=${2:-20} \
 STATUSHIVE_BIN_DIR=$PWD/build/release/bin STATUSHIVE_FAULT_ROUNDS=${2:-20} STATUSHIVE_FAULT_MONITORS=500 \
   node tests/integration/npm/notifications/faults.mjs
 STATUSHIVE_BIN_DIR=$PWD/build/release/bin fault_test
+repeats
 # Headers stand alone, and no source needs what another includes.
 cmake --preset work -B build/apart -DSTATUSHIVE_UNITY=OFF >/dev/null
 cmake --build build/apart --target all all_verify_interface_header_sets

@@ -55,6 +55,11 @@ function(statushive_fixture name)
   target_link_libraries(${name} PUBLIC tests_flags tests_support ${arg_LINK} PRIVATE statushive_warnings)
 endfunction()
 
+# Names the tests that do more with STATUSHIVE_REPEATS in the environment. `scripts/soak.sh repeats` runs them that way.
+function(statushive_has_repeats)
+  set_property(TEST ${ARGN} APPEND PROPERTY LABELS repeats)
+endfunction()
+
 add_subdirectory(support)
 foreach(folder unit/proto unit/storage unit/cluster unit/actors unit/rest actor sim integration)
   add_subdirectory(${folder})

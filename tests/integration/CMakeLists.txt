@@ -39,6 +39,7 @@ set_tests_properties(integration/cluster_faults integration/own_trouble PROPERTI
 statushive_integration_test(documents ${npm_run} ${npm_packages} ${CMAKE_BINARY_DIR}/tests/documents)
 statushive_integration_test(page_samples ${npm_run} ${npm_packages} ${CMAKE_BINARY_DIR}/tests/status-pages status-pages)
 set_tests_properties(integration/documents integration/page_samples PROPERTIES TIMEOUT 900)
+statushive_has_repeats(integration/documents)
 set_property(TEST integration/page_samples APPEND PROPERTY
              ENVIRONMENT STATUSHIVE_SAMPLE_PAGES=$<TARGET_FILE:write_sample_pages>)
 
@@ -67,6 +68,8 @@ if(STATUSHIVE_DASHBOARD)
     statushive_integration_test(dashboard/${name} ${npm_run} ${npm_packages} ${CMAKE_BINARY_DIR}/tests/dashboard-${name} ${script})
     set_tests_properties(integration/dashboard/${name} PROPERTIES TIMEOUT 900 PROCESSORS 2 COST 100)
   endforeach()
+  statushive_has_repeats(integration/dashboard/faults integration/dashboard/first_minute integration/dashboard/screens-en
+                         integration/dashboard/screens-fr)
 endif()
 
 statushive_integration_test(faults/progress ${npm_run} ${npm_packages} ${CMAKE_BINARY_DIR}/tests/faults-progress

@@ -8,11 +8,9 @@ statushive_tests(
   LINK cluster_consensus cluster_replication storage_heartbeat tests_support_cluster tests_support_members
        tests_support_network tests_support_storage
   TIMEOUT 3000)
-# The longest of all tests begins first, with two random seeds side by side.
-add_test(NAME sim/heartbeat_store_again COMMAND sim_test --log_level=message --run_test=heartbeat_store_test)
-set_tests_properties(sim/heartbeat_store_again PROPERTIES LABELS sim TIMEOUT 3000 PROCESSORS 2
-                                                          ENVIRONMENT "${leak_options}")
-set_tests_properties(sim/heartbeat_store sim/heartbeat_store_again PROPERTIES COST 1000)
+# The longest of all tests begins first.
+set_tests_properties(sim/heartbeat_store PROPERTIES COST 1000)
+statushive_has_repeats(sim/cluster sim/consensus_cluster sim/consensus_crash sim/heartbeat_store)
 # Noting where each block was allocated costs a seventh of their time; the replay of a seed tells it.
 get_directory_property(simulations TESTS)
 set_property(TEST ${simulations} APPEND PROPERTY ENVIRONMENT ASAN_OPTIONS=malloc_context_size=2)

@@ -27,7 +27,7 @@ cluster_simulation::statistics simulate(uint64_t seed) {
 }  // namespace
 
 BOOST_AUTO_TEST_CASE(a_cluster_loses_and_doubles_nothing_whatever_happens_to_its_nodes) {
-  constexpr uint64_t seeds_by_default = 40;
+  const auto seeds_by_default = statushive::tests::repeats(10, 40);
   const auto only = number_from("SIM_SEED");
   const auto first = only.value_or(1);
   const auto count = only ? 1 : number_from("STATUSHIVE_SEEDS").value_or(seeds_by_default);

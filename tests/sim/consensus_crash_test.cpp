@@ -27,6 +27,7 @@ using statushive::tests::history_machine;
 namespace {
 
 using statushive::tests::number_from;
+using statushive::tests::repeats;
 
 using random_engine = std::mt19937_64;
 
@@ -216,7 +217,7 @@ class simulation {
 
 /// Which crashes of a workload are tried.
 struct crash_plan {
-  std::vector<uint64_t> seeds;
+  uint64_t seeds = 0;   ///< So many, from 1.
   int steps = 0;        ///< Of the workload.
   uint64_t stride = 1;  ///< Crash at every write, or at every so many.
   uint64_t crashes_at_least = 0;
@@ -250,8 +251,7 @@ template <class MakeMachine>
 void crash_at_every_write(const char* test, crash_plan plan, const MakeMachine& make_machine) {
   const auto only_seed = number_from("SIM_SEED");
   const auto only_step = number_from("SIM_STEP");
-  if (only_seed) plan.seeds = {*only_seed};
-  for (const auto seed : plan.seeds) {
+  for (auto seed = only_seed.value_or(1); seed <= only_seed.value_or(plan.seeds); ++seed) {
     auto step = only_step.value_or(1 + seed % plan.stride);
     uint64_t crashes = 0;
     for (bool has_more = true; has_more; step += plan.stride) {
@@ -273,18 +273,18 @@ void crash_at_every_write(const char* test, crash_plan plan, const MakeMachine& 
 }  // namespace
 
 BOOST_AUTO_TEST_CASE(the_fake_log_loses_nothing_acknowledged_wherever_it_crashes) {
-  crash_at_every_write("the_fake_log_*", {{1, 2, 3, 4, 5, 6}, 30, 1, 60},
+  crash_at_every_write("the_fake_log_*", {repeats(3, 6), 30, 1, 60},
                        [] { return std::make_unique<fake_machine>(); });
 }
 
 BOOST_AUTO_TEST_CASE(the_database_loses_nothing_acknowledged_wherever_it_crashes) {
-  crash_at_every_write("the_database_*", {{1, 2, 3}, 12, 1, 80},
+  crash_at_every_write("the_database_*", {repeats(1, 3), 12, 1, 80},
                        [] { return std::make_unique<database_machine>(16 << 20); });
 }
 
 /// Flushes and compactions run in the background, so that a replay may need several tries.
 BOOST_AUTO_TEST_CASE(a_database_that_flushes_loses_nothing_acknowledged_wherever_it_crashes) {
-  crash_at_every_write("a_database_that_flushes_*", {{1, 2, 3}, 60, 17, 18},
+  crash_at_every_write("a_database_that_flushes_*", {repeats(1, 3), 60, 17, 18},
                        [] { return std::make_unique<database_machine>(64 << 10); });
 }
 

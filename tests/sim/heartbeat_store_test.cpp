@@ -21,7 +21,6 @@ namespace {
 /// Long enough that day roll-ups expire.
 constexpr days simulated{420};
 constexpr size_t crashes = 20;
-constexpr uint64_t seeds_by_default = 1;
 
 void simulate(uint64_t seed) {
   BOOST_TEST_CONTEXT(
@@ -49,7 +48,7 @@ void simulate(uint64_t seed) {
 
 BOOST_AUTO_TEST_CASE(answers_are_those_of_a_plain_vector_wherever_it_crashes) {
   if (const auto only = number_from("SIM_SEED")) return simulate(*only);
-  const auto count = number_from("STATUSHIVE_SEEDS").value_or(seeds_by_default);
+  const auto count = number_from("STATUSHIVE_SEEDS").value_or(repeats(1, 2));
   const uint64_t first = std::random_device()() % 1'000'000'000;
   BOOST_TEST_MESSAGE("seeds " << first << " to " << first + count - 1);
   for (auto seed = first; seed < first + count; ++seed)

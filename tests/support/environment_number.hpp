@@ -15,4 +15,10 @@ inline std::optional<uint64_t> number_from(const char* variable) {
   return std::stoull(text);
 }
 
+/// How often a test repeats itself with another seed: `few` times in scripts/test.sh, and `many`
+/// times with STATUSHIVE_REPEATS in the environment (`scripts/soak.sh repeats`).
+inline uint64_t repeats(uint64_t few, uint64_t many) {
+  return std::getenv("STATUSHIVE_REPEATS") == nullptr ? few : many;
+}
+
 }  // namespace statushive::tests

@@ -7,6 +7,14 @@ const flags = ['--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-ru
                '--disable-background-networking', '--disable-component-update', '--disable-sync'];
 const axe = fs.readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
+/// Whether each page is judged in every theme and at every width (`scripts/soak.sh repeats`).
+export const wantsRepeats = Boolean(process.env.STATUSHIVE_REPEATS);
+
+/// Keeps a picture of the page if STATUSHIVE_PICTURES is set.
+export async function keepPicture(page, file) {
+  if (process.env.STATUSHIVE_PICTURES) await page.screenshot({path: file});
+}
+
 export const launch = () => chromium.launch({executablePath: '/usr/bin/chromium', args: flags});
 
 /// Collects what the page prints, throws, or loads from elsewhere.

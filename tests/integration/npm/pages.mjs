@@ -1,7 +1,7 @@
 // The pages in a real browser: both languages, light and dark, narrow and wide.
 import path from 'node:path';
 
-import {findOverflow, judge, launch, watch} from './browser.mjs';
+import {findOverflow, judge, keepPicture, launch, wantsRepeats, watch} from './browser.mjs';
 
 async function look(browser, {base, output}, {language, scheme, width, isJudged}) {
   const name = `${language}-${scheme}-${width}`;
@@ -9,13 +9,13 @@ async function look(browser, {base, output}, {language, scheme, width, isJudged}
       {viewport: {width, height: 900}, colorScheme: scheme, reducedMotion: 'reduce'});
   const complaints = watch(page, base);
   await page.goto(`${base}/${language}/docs`);
-  await page.screenshot({path: path.join(output, `${name}.png`)});
+  await keepPicture(page, path.join(output, `${name}.png`));
   await page.evaluate(
       () => document.querySelectorAll('details').forEach((one) => { one.open = true; }));
   complaints.push(...await findOverflow(page));
   if (isJudged) complaints.push(...await judge(page));
   await page.evaluate(() => document.getElementById('create-monitor').scrollIntoView());
-  await page.screenshot({path: path.join(output, `${name}-route.png`)});
+  await keepPicture(page, path.join(output, `${name}-route.png`));
   await page.close();
   return complaints.map((one) => `${name}: ${one}`);
 }
@@ -49,26 +49,29 @@ async function followDocs(browser, {base}) {
   return complaints;
 }
 
+/// Each language, theme and width at least once. Judging a view takes seconds.
+const views = [
+  {language: 'en', scheme: 'light', width: 400, isJudged: true},
+  {language: 'fr', scheme: 'dark', width: 1400, isJudged: true},
+  {language: 'en', scheme: 'light', width: 320},
+  {language: 'fr', scheme: 'light', width: 320},
+];
+/// How narrow the page gets does not depend on its colours.
+const allViews = ['en', 'fr'].flatMap((language) => [
+  {language, scheme: 'light', width: 320},
+  ...['light', 'dark'].flatMap((scheme) => [400, 1400].map((width) => ({language, scheme, width, isJudged: true}))),
+]);
+
 export async function pages(context) {
   const browser = await launch();
   const complaints = [];
-  let count = 0;
+  const chosen = wantsRepeats ? allViews : views;
   try {
-    for (const language of ['en', 'fr']) {
-      for (const scheme of ['light', 'dark']) {
-        // How narrow the page gets does not depend on its colours.
-        for (const width of scheme === 'light' ? [320, 400, 1400] : [400, 1400]) {
-          // Each language, scheme and layout once: it takes seconds.
-          const isJudged = width === ((language === 'en') === (scheme === 'light') ? 400 : 1400);
-          complaints.push(...await look(browser, context, {language, scheme, width, isJudged}));
-          ++count;
-        }
-      }
-    }
+    for (const view of chosen) complaints.push(...await look(browser, context, view));
     complaints.push(...await useKeyboard(browser, context), ...await followDocs(browser, context));
   } finally {
     await browser.close();
   }
   if (complaints.length) throw new Error(complaints.join('\n'));
-  return `${count} views`;
+  return `${chosen.length} views`;
 }

@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {Statuspage} from 'statuspage.io';
 
-import {findOverflow, judge, launch, watch} from './browser.mjs';
+import {findOverflow, judge, keepPicture, launch, watch} from './browser.mjs';
 import {readFeed} from './feed.mjs';
 
 const output = path.resolve(process.argv[2] ?? 'output');
@@ -18,7 +18,7 @@ function expect(what, actual, wanted) {
   complaints.push(`${what}: ${JSON.stringify(actual)} instead of ${JSON.stringify(wanted)}`);
 }
 
-const shoot = (page, name) => page.screenshot({path: path.join(output, `${name}.png`)});
+const shoot = (page, name) => keepPicture(page, path.join(output, `${name}.png`));
 
 /// The page's texts and bars, read as a visitor reads them.
 const readMonitors = (page) => page.evaluate(() => [...document.querySelectorAll('.monitor')].map((one) => {

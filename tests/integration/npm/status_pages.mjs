@@ -5,7 +5,7 @@ import fs from 'node:fs';
 import http from 'node:http';
 import path from 'node:path';
 
-import {findOverflow, judge, launch, watch} from './browser.mjs';
+import {findOverflow, judge, keepPicture, launch, watch} from './browser.mjs';
 
 const output = path.resolve(process.argv[2] ?? 'output');
 const samples = path.join(output, 'samples');
@@ -67,7 +67,7 @@ async function look(browser, {base}, name, scheme, width) {
       {viewport: {width, height: 900}, colorScheme: scheme, reducedMotion: 'reduce'});
   const complaints = watch(page, base);
   await page.goto(`${base}/${name}`);
-  await page.screenshot({path: path.join(output, `${name}-${scheme}-${width}.png`)});
+  await keepPicture(page, path.join(output, `${name}-${scheme}-${width}.png`));
   if (name !== 'fifty') {
     await page.evaluate(
         () => document.querySelectorAll('details').forEach((one) => { one.open = true; }));

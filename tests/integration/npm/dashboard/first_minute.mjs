@@ -4,7 +4,7 @@ import test from 'node:test';
 
 import {startNode} from '../nodes.mjs';
 import {eventually, Rig} from '../rig.mjs';
-import {Visit} from './visit.mjs';
+import {Visit, visitors} from './visit.mjs';
 
 /// 40 words a minute.
 const keyMs = 300;
@@ -57,10 +57,10 @@ test('from the printed link to a checked monitor a person needs less than a minu
   await other.end();
 }));
 
-for (const language of ['en', 'fr']) {
+for (const [language, visitor] of Object.entries(visitors)) {
   test(`the first steps can be read by everybody: ${language}`, () => Rig.play(async (rig) => {
     const link = await freshNode(rig);
-    const visit = await Visit.begin(rig, {language});
+    const visit = await Visit.begin(rig, visitor);
     await firstSteps(visit, link, await rig.server(), 0, (name) => visit.look(name));
     await visit.end();
   }));

@@ -4,7 +4,7 @@ import test from 'node:test';
 
 import {email, password} from '../nodes.mjs';
 import {eventually, Rig} from '../rig.mjs';
-import {about, Visit} from './visit.mjs';
+import {about, Visit, visitors} from './visit.mjs';
 
 const oddNames = ['<img src=x onerror=alert(1)> & "q"', 'متجر (2) חנות', '👩‍👩‍👧 Café', 'W'.repeat(200)];
 
@@ -294,7 +294,7 @@ const tasks = {
   },
 };
 
-const who = {en: {language: 'en', scheme: 'light', width: 1440}, fr: {language: 'fr', scheme: 'dark', width: 390}}[process.argv[4]];
+const who = visitors[process.argv[4]];
 
 test(`each screen does its main task: ${Object.values(who).join(', ')}`, () => Rig.play(async (rig) => {
   await rig.start(2);

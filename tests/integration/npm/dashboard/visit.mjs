@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import path from 'node:path';
 
-import {findOverflow, judge, launch, watch} from '../browser.mjs';
+import {findOverflow, judge, launch, wantsRepeats, watch} from '../browser.mjs';
 import {email, password} from '../nodes.mjs';
 import {load} from './sources.mjs';
 
@@ -10,6 +10,9 @@ const heights = {390: 844, 1440: 900};
 
 /// `Delete: Shop`, whatever marks of direction stand around the name.
 export const about = (...parts) => new RegExp(parts.map((one) => one.replace(/[^\p{L}\d ]/gu, '.')).join('.*'));
+
+/// Two visitors who between them have each language, theme and width.
+export const visitors = {en: {language: 'en', scheme: 'light', width: 1440}, fr: {language: 'fr', scheme: 'dark', width: 390}};
 
 export class Visit {
   static async begin(rig, {base = rig.nodes[0].base, language = 'en', scheme = 'light', width = 1440} = {}) {
@@ -62,20 +65,22 @@ export class Visit {
     await this.seeNo(this.w.typeName);
   }
 
-  /// Judges what is on the screen at both widths in both themes. With STATUSHIVE_PICTURES it keeps a picture of each.
+  /// Checks that the screen fits both widths, and judges it in the visitor's own width and theme, or with
+  /// STATUSHIVE_REPEATS in all four. With STATUSHIVE_PICTURES it keeps a picture of each view that it judges.
   async look(name) {
     const {page} = this;
     await page.locator('.loading').first().waitFor({state: 'detached'});
     for (const width of [390 + 1440 - this.width, this.width]) {
       await page.setViewportSize({width, height: heights[width]});
-      for (const scheme of [this.scheme === 'dark' ? 'light' : 'dark', this.scheme]) {
+      for (const scheme of wantsRepeats ? [this.scheme === 'dark' ? 'light' : 'dark', this.scheme] : [this.scheme]) {
         await page.emulateMedia({colorScheme: scheme});
         const which = `${name}-${this.language}-${scheme}-${width}`;
         // A theme changes nothing but colours. The preview's frame runs no script; page_samples judges its content.
         const rules = scheme === this.scheme ? {} : {runOnly: ['cat.color'], rules: {'color-contrast-enhanced': {enabled: false}}};
-        const found = [...await findOverflow(page), ...await judge(page, {iframes: false, ...rules})];
+        const isJudged = wantsRepeats || width === this.width;
+        const found = [...await findOverflow(page), ...isJudged ? await judge(page, {iframes: false, ...rules}) : []];
         this.complaints.push(...found.map((one) => `${which}: ${one}`));
-        if (process.env.STATUSHIVE_PICTURES) await this.picture(which);
+        if (isJudged && process.env.STATUSHIVE_PICTURES) await this.picture(which);
       }
     }
   }
