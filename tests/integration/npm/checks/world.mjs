@@ -53,7 +53,7 @@ async function startNginx(rig) {
 async function startDistribution(rig) {
   // Some refuse to be root, and nobody else may be able to read the checkout.
   const at = `${rig.folder}/servers`;
-  execSync(`cp -a ${unpacked} ${at} && mkdir ${at}/mysql && chown -R 65534 ${rig.folder}`);
+  execSync(`cp -a ${unpacked}/. ${at} && mkdir ${at}/mysql && chown -R 65534 ${rig.folder}`);
   const env = environmentAt(at);
   const nobody = {env, uid: 65534, gid: 65534, cwd: rig.folder};
   execSync('initdb --no-sync -A trust -U postgres pg && cp -a pg standby && touch standby/standby.signal', nobody);
@@ -64,10 +64,15 @@ async function startDistribution(rig) {
   await postgres('standby', 5433, '--hot_standby=off');
   await serve(rig, 6379, 'redis-server --requirepass sesame --tls-port 6380 --tls-cert-file www.crt --tls-key-file www.key --tls-auth-clients no', nobody);
   await serve(rig, 1883, `mosquitto -c ${fileIn(rig, 'mosquitto.conf', 'listener 1883\npassword_file logins\n')}`, nobody);
-  await serve(rig, 2222, `${at}/usr/sbin/sshd -D -e -p 2222 -f /dev/null -h ${rig.folder}/www.key`, nobody);
+  // Since OpenSSH 9.8 and 10.0 sshd starts these programs, by absolute paths (sshd_config(5)).
+  const helpers = Object.entries({SshdSessionPath: `${at}/usr/lib/openssh/sshd-session`, SshdAuthPath: `${at}/usr/lib/openssh/sshd-auth`})
+    .filter(([, program]) => fs.existsSync(program)).map((option) => `${option.join(' ')}\n`).join('');
+  await serve(rig, 2222, `${at}/usr/sbin/sshd -D -e -p 2222 -f ${fileIn(rig, 'sshd.conf', helpers)} -h ${rig.folder}/www.key`, nobody);
   await serve(rig, 8888, `tinyproxy -d -c ${fileIn(rig, 'proxy.conf', 'Port 8888\nBind 127.0.0.5\nTimeout 5\nBasicAuth ada sesame\n')}`, nobody);
   const mariadb = `--no-defaults --basedir=${at}/usr --datadir=${at}/mysql --skip-innodb --default-storage-engine=aria --socket=${at}/socket`;
-  const tables = ['', '_data'].map((one) => fs.readFileSync(`${at}/usr/share/mysql/mysql_system_tables${one}.sql`)).join('');
+  // Debian 12's MariaDB still names these files after MySQL.
+  const brand = fs.existsSync(`${at}/usr/share/mariadb`) ? 'mariadb' : 'mysql';
+  const tables = ['', '_data'].map((one) => fs.readFileSync(`${at}/usr/share/${brand}/${brand}_system_tables${one}.sql`)).join('');
   execSync(`mariadbd ${mariadb} --bootstrap`, {...nobody, stdio: 'pipe', input: `create database mysql;\nuse mysql;\n${tables}`});
   await serve(rig, 3306, `mariadbd ${mariadb}`, nobody);
   await serve(rig, 53, `dnsmasq -d -C /dev/null -R -h --local=/test/ --address=/shop.test/127.0.0.1 --host-record=dual.test,127.0.0.1,::1
