@@ -1,7 +1,6 @@
-#include <cstdlib>
-
 #include "actors/checks/stream/dialogue.hpp"
 #include "actors/checks/types/types.hpp"
+#include "proto/vocabulary/random.hpp"
 
 namespace statushive::checks {
 namespace {
@@ -22,7 +21,9 @@ class mqtt_check final : public dialogue {
     constexpr size_t clean_session = 2;
     const auto flags = clean_session | (has_user ? 0x80U : 0) | (has_password ? 0x40U : 0);
     // A second client with the same id would push the first out (3.1.4).
-    const auto id = "statushive" + std::to_string(arc4random());
+    uint32_t number = 0;
+    system_random().fill({reinterpret_cast<uint8_t*>(&number), sizeof number});
+    const auto id = "statushive" + std::to_string(number);
     const auto body = counted("MQTT") + '\4' + big_endian(flags, 1) + big_endian(60, 2) +
                       counted(id) + (has_user ? counted(asked.username) : "") +
                       (has_password ? counted(asked.password) : "");

@@ -1,7 +1,6 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
-#include <cstdlib>
 #include <cstring>
 
 #include <netinet/in.h>
@@ -9,6 +8,7 @@
 
 #include "actors/checks/stream/connection.hpp"
 #include "actors/checks/types/types.hpp"
+#include "proto/vocabulary/random.hpp"
 
 namespace statushive::checks {
 namespace {
@@ -71,7 +71,7 @@ class ping_check final : public running_check, event_loop::listener {
       if (fd_ >= 0) break;
     }
     if (fd_ < 0 || connect_to(fd_, address, 0) != 0) return errno;
-    arc4random_buf(&token_, sizeof token_);
+    system_random().fill({reinterpret_cast<uint8_t*>(&token_), sizeof token_});
     around().events.watch(fd_, true, false, *this);
     return 0;
   }

@@ -1,5 +1,4 @@
 #include <array>
-#include <cstdlib>
 
 #include <openssl/evp.h>
 #include <openssl/sha.h>
@@ -7,6 +6,7 @@
 #include "actors/checks/stream/dialogue.hpp"
 #include "actors/checks/types/types.hpp"
 #include "actors/checks/web/headers.hpp"
+#include "proto/vocabulary/random.hpp"
 
 namespace statushive::checks {
 namespace {
@@ -17,14 +17,8 @@ class websocket_check final : public dialogue {
   explicit websocket_check(order&& given) : dialogue(std::move(given), "WebSocket") {}
 
  private:
-  static std::string random_bytes(size_t count) {
-    std::string bytes(count, '\0');
-    arc4random_buf(bytes.data(), count);
-    return bytes;
-  }
-
   void greet() override {
-    const auto key = base64(random_bytes(16));
+    const auto key = base64(random_bytes(16, random_));
     const auto salted = key + "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
     std::array<unsigned char, SHA_DIGEST_LENGTH> digest{};
     EVP_Digest(salted.data(), salted.size(), digest.data(), nullptr, EVP_sha1(), nullptr);
@@ -48,10 +42,11 @@ class websocket_check final : public dialogue {
       const auto [name, value] = split_header(line);
       if (name != "sec-websocket-accept") return hear_proof();
       // An empty Close frame and its mask (5.5.1).
-      value == proof_ ? pass("\x88\x80" + random_bytes(4), 101) : refuse_protocol();
+      value == proof_ ? pass("\x88\x80" + random_bytes(4, random_), 101) : refuse_protocol();
     });
   }
 
+  system_random random_;
   std::string proof_;
 };
 
