@@ -10,6 +10,7 @@ statushive_library(
           event_loop.cpp
           failure_classification.cpp
           farewells.cpp
+          name_search.cpp
           redirect.cpp
           resolver.cpp
           running_check.cpp

@@ -4,6 +4,7 @@
 #include <cerrno>
 #include <cstring>
 #include <mutex>
+#include <optional>
 
 #include <netinet/in.h>
 #include <sys/socket.h>
@@ -68,6 +69,8 @@ struct dns_client::question {
   std::string host;
   ip_address::family kind{};
   family_answer first_failure;
+  /// A timeout before this moment came too early. Reset when the question is asked again for that.
+  std::optional<std::chrono::steady_clock::time_point> patient_until;
   handler done;
 };
 
@@ -116,8 +119,8 @@ void dns_client::renew(std::string stamp) {
 std::vector<std::string> dns_client::full_names(const std::string& host) {
   renew_if_due();
   std::vector<std::string> names;
-  if (group_ && std::ranges::count(host, '.') < group_->dots_min) {
-    for (const auto& domain : group_->domains)
+  if (group_ && std::ranges::count(host, '.') < group_->search.dots_min) {
+    for (const auto& domain : group_->search.domains)
       names.push_back(host + '.' + domain);
   }
   names.push_back(host);
@@ -154,6 +157,8 @@ void dns_client::query(const std::string& host, ip_address::family kind, handler
   asked->group = group_;
   asked->host = host;
   asked->kind = kind;
+  asked->patient_until = std::chrono::steady_clock::now() +
+                         settings_.first_timeout * (dns_options::first_timeouts_in_total - 1);
   asked->done = std::move(done);
   ++questions_;
   ++group_->questions;
@@ -188,6 +193,13 @@ void dns_client::answer(std::unique_ptr<question> asked, int status, const ares_
     answer.detail = answer.error == lookup_error::failed && status == ARES_ETIMEOUT
                         ? "no DNS server could be contacted"
                         : ares_strerror(status);
+  }
+  // c-ares 1.34 gives a server that is usually quick less than half the time that we set
+  // (src/lib/ares_metrics.c). A caching server is quick, except for a name that it has to look up.
+  if (answer.error == lookup_error::timeout && asked->patient_until &&
+      std::chrono::steady_clock::now() < *asked->patient_until) {
+    asked->patient_until.reset();
+    return ask(std::move(asked));
   }
   if (asked->group == group_ && may_be_the_sockets_fault(answer.error)) is_doubted_ = true;
   if (is_worth_another_server(answer.error)) {

@@ -12,29 +12,15 @@
 #include <sys/uio.h>
 #include <unistd.h>
 
+// c-ares 1.34 deprecates functions whose successors Debian 12's 1.18 does not have.
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wdeprecated-declarations"
+
 namespace statushive::checks {
 namespace {
 
-constexpr int tries = 3;
 constexpr size_t servers_max = 4;
 constexpr int receive_buffer_bytes = 1 << 20;
-
-/// Where short names are looked for, as c-ares reads it from file and environment.
-void read_domains(dns_servers& into, std::string resolv_conf) {
-  ares_options wanted{};
-  wanted.resolvconf_path = resolv_conf.data();
-  ares_channel reader = nullptr;
-  if (ares_init_options(&reader, &wanted, ARES_OPT_RESOLVCONF) != ARES_SUCCESS) return;
-  ares_options found{};
-  int given = 0;
-  if (ares_save_options(reader, &found, &given) == ARES_SUCCESS) {
-    into.domains.assign(found.domains, found.domains + found.ndomains);
-    std::erase(into.domains, ".");  // The name as it is, which comes last anyway.
-    into.dots_min = found.ndots;
-  }
-  ares_destroy_options(&found);
-  ares_destroy(reader);
-}
 
 std::vector<ares_addr_port_node> servers_of(const dns_channel& channel,
                                             const std::vector<sockaddr_in6>& with_zone) {
@@ -46,8 +32,13 @@ std::vector<ares_addr_port_node> servers_of(const dns_channel& channel,
   }
   ares_addr_port_node* servers = nullptr;
   if (ares_get_servers_ports(channel.handle(), &servers) != ARES_SUCCESS) return {};
-  for (auto* node = servers; node != nullptr; node = node->next)
-    list.push_back(*node);
+  for (auto* node = servers; node != nullptr; node = node->next) {
+    // Newer versions of c-ares know the servers with a zone, too.
+    const auto is_same = [&](const sockaddr_in6& one) {
+      return std::memcmp(&one.sin6_addr, &node->addr.addr6, sizeof one.sin6_addr) == 0;
+    };
+    if (node->family != AF_INET6 || std::ranges::none_of(with_zone, is_same)) list.push_back(*node);
+  }
   if (servers != nullptr) ares_free_data(servers);
   if (list.size() > servers_max) list.resize(servers_max);
   return list;
@@ -93,16 +84,25 @@ bool dns_channel::open(const dns_options& settings, std::vector<sockaddr_in6> wi
   wanted.flags =
       ARES_FLAG_NOSEARCH | ARES_FLAG_STAYOPEN | ARES_FLAG_NOCHECKRESP | ARES_FLAG_NOALIASES;
   wanted.timeout = static_cast<int>(settings.first_timeout.count());
-  wanted.tries = tries;
+  wanted.tries = 3;
   wanted.udp_port = wanted.tcp_port = settings.port;
   wanted.resolvconf_path = path.data();
   wanted.sock_state_cb = &dns_channel::on_socket_state;
   wanted.sock_state_cb_data = this;
   // No domains: c-ares 1.18 searches them in spite of ARES_FLAG_NOSEARCH, and for each family by
   // itself, so that the addresses of two names would mix.
-  constexpr int given = ARES_OPT_FLAGS | ARES_OPT_TIMEOUTMS | ARES_OPT_TRIES | ARES_OPT_LOOKUPS |
-                        ARES_OPT_SOCK_STATE_CB | ARES_OPT_DOMAINS | ARES_OPT_UDP_PORT |
-                        ARES_OPT_TCP_PORT | ARES_OPT_RESOLVCONF | ARES_OPT_NOROTATE;
+  int given = ARES_OPT_FLAGS | ARES_OPT_TIMEOUTMS | ARES_OPT_TRIES | ARES_OPT_LOOKUPS |
+              ARES_OPT_SOCK_STATE_CB | ARES_OPT_DOMAINS | ARES_OPT_UDP_PORT | ARES_OPT_TCP_PORT |
+              ARES_OPT_RESOLVCONF | ARES_OPT_NOROTATE;
+#ifdef ARES_OPT_QUERY_CACHE
+  // Newer versions cache answers for up to an hour unless the time is 0 (ares_init_options(3)).
+  wanted.qcache_max_ttl = 0;
+  // They also shorten later tries at random, by up to half (src/lib/ares_process.c). Tries of one
+  // length keep the total.
+  wanted.maxtimeout = wanted.timeout;
+  wanted.tries = dns_options::first_timeouts_in_total;
+  given |= ARES_OPT_QUERY_CACHE | ARES_OPT_MAXTIMEOUTMS;
+#endif
   if (ares_init_options(&handle_, &wanted, given) != ARES_SUCCESS) return false;
   static const ares_socket_functions functions = {
       &dns_channel::open_socket, &dns_channel::close_socket, &dns_channel::connect_socket,
@@ -193,7 +193,7 @@ lookup_error dns_channel::error_of(int status) const {
 
 std::shared_ptr<dns_servers> dns_servers::open(event_loop& loop, const dns_options& settings) {
   auto group = std::make_shared<dns_servers>();
-  read_domains(*group, settings.resolv_conf);
+  group->search = read_name_search(settings.resolv_conf);
   const auto with_zone = settings.servers.empty() ? servers_with_zone(settings.resolv_conf)
                                                   : std::vector<sockaddr_in6>();
   const auto open_one = [&] {
@@ -215,3 +215,5 @@ std::shared_ptr<dns_servers> dns_servers::open(event_loop& loop, const dns_optio
 }
 
 }  // namespace statushive::checks
+
+#pragma GCC diagnostic pop

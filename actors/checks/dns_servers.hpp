@@ -11,6 +11,7 @@
 
 #include "actors/checks/event_loop.hpp"
 #include "actors/checks/failure_classification.hpp"
+#include "actors/checks/name_search.hpp"
 
 namespace statushive::checks {
 
@@ -20,7 +21,9 @@ struct dns_options {
   uint16_t port = 53;                                     ///< Of the servers in resolv.conf.
   std::chrono::milliseconds reload_check_interval{5000};  ///< Channels live that long at least.
   std::chrono::milliseconds renewal_interval{600'000};    ///< And at most (RFC 5452, 9.2).
-  std::chrono::milliseconds first_timeout{1000};  ///< Of three tries; each waits twice as long.
+  std::chrono::milliseconds first_timeout{1000};          ///< Until a question is repeated.
+  /// How long a silent server is waited for, as a multiple of first_timeout.
+  static constexpr int first_timeouts_in_total = 7;
 };
 
 /// The name servers of a resolv.conf that have a zone, such as `fe80::1%eth0`: routers announce
@@ -65,8 +68,7 @@ class dns_channel final : event_loop::listener {
 /// The name servers of one configuration.
 struct dns_servers {
   std::vector<std::unique_ptr<dns_channel>> channels;  ///< Channel i asks server i first.
-  std::vector<std::string> domains;                    ///< To search short names in.
-  int dots_min = 1;                                    ///< Of a name that is not short.
+  name_search search;
   size_t questions = 0;
 
   /// Null if c-ares does not start.

@@ -90,9 +90,9 @@ class dns_check final : public running_check {
   void ask(const std::string& servers) {
     dns_options settings;
     settings.servers = servers;
-    // Its three tries end with the check's time, or before.
-    settings.first_timeout =
-        std::max<std::chrono::milliseconds>(request().timeout / 7, std::chrono::milliseconds(300));
+    // Its tries end with the check's time, or before.
+    settings.first_timeout = std::max<std::chrono::milliseconds>(
+        request().timeout / dns_options::first_timeouts_in_total, std::chrono::milliseconds(300));
     servers_ = dns_servers::open(around().events, settings);
     if (!servers_) return fail(failure_for(failure_reason::overloaded));
     wake();

@@ -101,6 +101,19 @@ BOOST_AUTO_TEST_CASE(a_server_that_is_not_there_is_our_own_trouble) {
   BOOST_TEST((with.error_for("any.test") == lookup_error::no_network));
 }
 
+BOOST_AUTO_TEST_CASE(a_server_that_is_usually_quick_gets_its_full_time_for_a_slow_name) {
+  dns_server server;
+  server.set_behaviour("slow.test", dns_server::behaviour::silent);
+  auto settings = resolution::with(server.address());
+  settings.first_timeout = milliseconds(500);
+  resolution with(settings);
+  for (const auto* const name : {"a.test", "b.test", "c.test"})
+    BOOST_TEST((with.error_for(name) == lookup_error::nxdomain));
+  const auto begin = std::chrono::steady_clock::now();
+  BOOST_TEST((with.error_for("slow.test") == lookup_error::timeout));
+  BOOST_TEST((std::chrono::steady_clock::now() - begin >= seconds(3)));
+}
+
 BOOST_AUTO_TEST_CASE(a_silent_server_ends_as_a_timeout) {
   dns_server server;
   server.set_behaviour("silent.test", dns_server::behaviour::silent);
@@ -109,7 +122,11 @@ BOOST_AUTO_TEST_CASE(a_silent_server_ends_as_a_timeout) {
   BOOST_TEST((with.error_for("silent.test") == lookup_error::timeout));
   const auto took = std::chrono::steady_clock::now() - begin;
   BOOST_TEST((took > milliseconds(1200) && took < seconds(4)), took.count());
+#ifdef ARES_OPT_QUERY_CACHE
+  BOOST_TEST(server.questions("silent.test") == 14U);  // Two families, seven tries of one length.
+#else
   BOOST_TEST(server.questions("silent.test") == 6U);  // Two families, three tries.
+#endif
 }
 
 BOOST_AUTO_TEST_CASE(the_next_server_is_asked_when_one_fails_or_refuses) {
