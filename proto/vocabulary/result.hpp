@@ -1,26 +1,45 @@
 #pragma once
 
 #include <cassert>
+#include <new>
 #include <optional>
+#include <type_traits>
 #include <utility>
-#include <variant>
 
 #include "proto/vocabulary/error.hpp"
 
 namespace statushive {
 
 /// A value or an error. Programmer errors (reading the wrong half) abort.
+/// It is a union, because a std::variant for each of the hundreds of T is slow to compile.
 template <class T>
 class [[nodiscard]] result {
  public:
   using value_type = T;
 
-  result(T value) : state_(std::in_place_index<0>, std::move(value)) {}
+  result(T value) : value_(std::move(value)), has_value_(true) {}
   /// A value with its defaults, to be filled where it stays.
-  explicit result(std::in_place_t /*tag*/) : state_(std::in_place_index<0>) {}
-  result(error failure) : state_(std::in_place_index<1>, std::move(failure)) {}
+  explicit result(std::in_place_t /*tag*/) : value_(), has_value_(true) {}
+  result(error failure) : failure_(std::move(failure)), has_value_(false) {}
 
-  [[nodiscard]] bool has_value() const { return state_.index() == 0; }
+  result(const result& other) requires std::is_copy_constructible_v<T>
+      : has_value_(other.has_value_) {
+    if (has_value_) {
+      new (&value_) T(other.value_);
+    } else {
+      new (&failure_) error(other.failure_);
+    }
+  }
+  result(result&& other) noexcept(std::is_nothrow_move_constructible_v<T>) { take(other); }
+  /// Ends the program if moving a T throws.
+  result& operator=(result other) noexcept {
+    destroy();
+    take(other);
+    return *this;
+  }
+  ~result() { destroy(); }
+
+  [[nodiscard]] bool has_value() const { return has_value_; }
   explicit operator bool() const { return has_value(); }
 
   /// REQUIRES: has_value()
@@ -36,16 +55,38 @@ class [[nodiscard]] result {
   /// REQUIRES: !has_value()
   [[nodiscard]] const error& failure() const {
     assert(!has_value());
-    return *std::get_if<1>(&state_);
+    return failure_;
   }
 
  private:
   T& checked_value() {
     assert(has_value());
-    return *std::get_if<0>(&state_);
+    return value_;
   }
 
-  std::variant<T, error> state_;
+  /// REQUIRES: neither half is alive.
+  void take(result& other) {
+    has_value_ = other.has_value_;
+    if (has_value_) {
+      new (&value_) T(std::move(other.value_));
+    } else {
+      new (&failure_) error(std::move(other.failure_));
+    }
+  }
+
+  void destroy() {
+    if (has_value_) {
+      value_.~T();
+    } else {
+      failure_.~error();
+    }
+  }
+
+  union {
+    T value_;
+    error failure_;
+  };
+  bool has_value_;
 };
 
 template <>

@@ -46,6 +46,26 @@ BOOST_AUTO_TEST_CASE(a_value_that_only_moves_is_taken_out) {
   BOOST_TEST(**std::move(another) == 8);
 }
 
+BOOST_AUTO_TEST_CASE(copies_and_assignments_keep_exactly_the_values_that_are_still_held) {
+  const auto counted = std::make_shared<int>(1);
+  {
+    result<std::shared_ptr<int>> one = counted;
+    auto other = one;
+    BOOST_TEST(counted.use_count() == 3);
+    one = corrupt("row");
+    BOOST_TEST(counted.use_count() == 2);
+    one = one.failure();
+    BOOST_TEST(result(one).failure().message() == "row does not decode");
+    one = other;
+    BOOST_TEST(counted.use_count() == 3);
+    other = std::move(one);
+    BOOST_TEST(counted.use_count() == 2);
+    BOOST_TEST(*other == counted);
+  }
+  BOOST_TEST(counted.use_count() == 1);
+  static_assert(!std::is_copy_constructible_v<result<std::unique_ptr<int>>>);
+}
+
 BOOST_AUTO_TEST_CASE(a_value_is_changed_in_place) {
   result<std::string> text(std::string("a"));
   *text += 'b';
