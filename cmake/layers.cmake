@@ -4,7 +4,8 @@ set(STATUSHIVE_LAYERS proto storage cluster actors rest tests)
 # statushive_library(storage/store SOURCES a.cpp ... HEADERS a.hpp ... [PUBLIC lib...] [PRIVATE lib...] [APART a.cpp ...])
 #
 # Most of what a source costs is reading the same headers and making the same templates, so sources are compiled 16 at
-# a time. Those in APART are compiled by themselves: they have names in an unnamed namespace that others have too.
+# a time. Files that use the same local names keep them in a namespace named after the file, such as key_cpp. The other
+# way out is APART: these sources are compiled by themselves, which costs some seconds each.
 #
 # Declares the static library of one sub-folder; storage/store becomes the target storage_store. Four things make
 # the layers real:

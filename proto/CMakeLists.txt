@@ -36,11 +36,6 @@ statushive_library(
     account.cpp api_key.cpp automatic_incident.cpp cluster_command.cpp command.cpp command_codec.cpp event.cpp
     heartbeat.cpp idempotency.cpp incident.cpp incident_template.cpp member.cpp monitor.cpp node_config.cpp plan.cpp settings.cpp
     shard.cpp status_page.cpp transition.cpp user.cpp
+  APART event.cpp incident_template.cpp notifications/channel.cpp notifications/notification_rule.cpp status_page.cpp
   PUBLIC proto_fields proto_vocabulary
   PRIVATE PkgConfig::xxhash)
-# Each record calls its tables alike.
-set_target_properties(proto_model PROPERTIES UNITY_BUILD OFF)
-if(STATUSHIVE_UNITY)
-  target_precompile_headers(proto_model PRIVATE ${STATUSHIVE_STANDARD_HEADERS} <proto/fields/changes.hpp>
-                                                <proto/vocabulary/figures.hpp>)
-endif()

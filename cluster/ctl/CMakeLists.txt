@@ -9,13 +9,9 @@ statushive_library(
     json_answer.cpp manual.cpp nouns/health.cpp nouns/key.cpp nouns/login.cpp nouns/member.cpp
     nouns/fleet.cpp nouns/monitor.cpp nouns/monitor_history.cpp nouns/notification.cpp nouns/owned.cpp new_file.cpp password_prompt.cpp percent_encoding.cpp question.cpp nouns/resource_names.cpp resource_verbs.cpp
     nouns/settings.cpp nouns/shard.cpp nouns/status_page.cpp nouns/storage.cpp table.cpp token_store.cpp nouns/user.cpp
-  APART nouns/cluster.cpp help.cpp nouns/incident.cpp nouns/key.cpp nouns/member.cpp nouns/monitor.cpp nouns/owned.cpp nouns/settings.cpp nouns/shard.cpp nouns/status_page.cpp nouns/user.cpp
   PUBLIC cluster_fetch proto_model
   PRIVATE cluster_restore storage_backup storage_doctor Boost::json CLI11::CLI11)
-target_precompile_headers(cluster_ctl PRIVATE <CLI/App.hpp> <CLI/Config.hpp> <CLI/Formatter.hpp> <boost/json.hpp>)
-set_source_files_properties(
-  command_line.cpp
-  PROPERTIES COMPILE_DEFINITIONS STATUSHIVE_VERSION="${PROJECT_VERSION}")
+target_compile_definitions(cluster_ctl PRIVATE STATUSHIVE_VERSION="${PROJECT_VERSION}")
 
 add_executable(statushivectl main.cpp)
 target_link_libraries(statushivectl PRIVATE cluster_ctl statushive_warnings)

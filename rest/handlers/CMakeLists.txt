@@ -12,6 +12,3 @@ statushive_library(
   PUBLIC rest_http rest_json actors_gateway
   PRIVATE rest_documents rest_public)
 target_compile_definitions(rest_handlers PRIVATE STATUSHIVE_VERSION="${PROJECT_VERSION}")
-# Files of one shape: what a resource has is called the same in each of them.
-set_target_properties(rest_handlers PROPERTIES UNITY_BUILD OFF)
-target_precompile_headers(rest_handlers PRIVATE <rest/handlers/api.hpp> <rest/handlers/conventions/route_parts.hpp>)

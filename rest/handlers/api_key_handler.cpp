@@ -5,6 +5,7 @@
 #include "rest/json/outcome_fields.hpp"
 
 namespace statushive::rest {
+namespace api_key_handler_cpp {
 namespace {
 
 constexpr char all[] = "/api/api-keys";
@@ -37,8 +38,10 @@ void remove(api_key_gateway& keys, const api_request& request, const answer& to)
 }
 
 }  // namespace
+}  // namespace api_key_handler_cpp
 
 std::vector<api_route> api_key_routes(api_key_gateway& keys) {
+  using namespace api_key_handler_cpp;
   using enum http::method;
   constexpr std::string_view group = "API keys";
   return {

@@ -4,6 +4,7 @@
 #include "rest/json/audit_fields.hpp"
 
 namespace statushive::rest {
+namespace audit_handler_cpp {
 namespace {
 
 void list(audit_gateway& audit, const api_request& request, const answer& to) {
@@ -12,8 +13,10 @@ void list(audit_gateway& audit, const api_request& request, const answer& to) {
 }
 
 }  // namespace
+}  // namespace audit_handler_cpp
 
 std::vector<api_route> audit_routes(audit_gateway& audit) {
+  using namespace audit_handler_cpp;
   return {{.about = {.method = http::method::get,
                      .pattern = "/api/audit",
                      .needs = access::administration,

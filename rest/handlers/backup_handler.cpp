@@ -5,6 +5,7 @@
 #include "rest/json/backup_fields.hpp"
 
 namespace statushive::rest {
+namespace backup_handler_cpp {
 namespace {
 
 constexpr std::string_view archive_content_type = "application/octet-stream";
@@ -27,8 +28,10 @@ void create(backup_gateway& backups, const api_request& request, const answer& t
 }
 
 }  // namespace
+}  // namespace backup_handler_cpp
 
 std::vector<api_route> backup_routes(backup_gateway& backups) {
+  using namespace backup_handler_cpp;
   return {
       {.about = {.method = http::method::post,
                  .pattern = "/api/backup",

@@ -7,6 +7,7 @@
 #include "rest/json/cluster_fields.hpp"
 
 namespace statushive::rest {
+namespace cluster_handler_cpp {
 namespace {
 
 constexpr std::string_view group = "Cluster";
@@ -174,8 +175,10 @@ std::vector<api_route> shard_routes(cluster_gateway& cluster) {
 }
 
 }  // namespace
+}  // namespace cluster_handler_cpp
 
 std::vector<api_route> cluster_routes(cluster_gateway& cluster) {
+  using namespace cluster_handler_cpp;
   auto joining = operating(
       "/api/cluster/join-tokens", "Creates a token with which one node can join the cluster.",
       answering(200, one_join_token_resource()), {"no_cluster_address", "too_many_join_tokens"});

@@ -10,6 +10,7 @@
 #include "rest/handlers/conventions/preferences.hpp"
 
 namespace statushive::rest {
+namespace document_handler_cpp {
 namespace {
 
 /// A document with the server's address where it belongs.
@@ -61,9 +62,11 @@ http::response document_at(std::string_view pattern, const documents& all,
 }
 
 }  // namespace
+}  // namespace document_handler_cpp
 
 std::vector<api_route> document_routes(std::span<const api_route> others,
                                        const outside_address& outside) {
+  using namespace document_handler_cpp;
   std::vector<route_description> described;
   for (const auto& one : others)
     described.push_back(one.about);

@@ -6,6 +6,7 @@
 #include "rest/json/outcome_fields.hpp"
 
 namespace statushive::rest {
+namespace incident_handler_cpp {
 namespace {
 
 constexpr char all[] = "/api/incidents";
@@ -73,8 +74,10 @@ void merge(incident_gateway& incidents, const api_request& request, const answer
 }
 
 }  // namespace
+}  // namespace incident_handler_cpp
 
 std::vector<api_route> incident_routes(incident_gateway& incidents) {
+  using namespace incident_handler_cpp;
   using enum http::method;
   constexpr std::string_view group = "Incidents";
   const auto fields = incident_resource().fields();

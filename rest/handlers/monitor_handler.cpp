@@ -5,6 +5,7 @@
 #include "rest/json/outcome_fields.hpp"
 
 namespace statushive::rest {
+namespace monitor_handler_cpp {
 namespace {
 
 constexpr char all[] = "/api/monitors";
@@ -49,8 +50,10 @@ void remove(monitor_gateway& monitors, const api_request& request, const answer&
 }
 
 }  // namespace
+}  // namespace monitor_handler_cpp
 
 std::vector<api_route> monitor_routes(monitor_gateway& monitors) {
+  using namespace monitor_handler_cpp;
   using enum http::method;
   constexpr std::string_view group = "Monitors";
   const auto fields = monitor_resource().fields();

@@ -6,6 +6,7 @@
 #include "rest/json/outcome_fields.hpp"
 
 namespace statushive::rest {
+namespace notification_handler_cpp {
 namespace {
 
 void list_types(notification_gateway& gateway, const api_request& /*request*/, const answer& to) {
@@ -45,8 +46,10 @@ void unsubscribe(notification_gateway& gateway, const api_request& request, cons
 }
 
 }  // namespace
+}  // namespace notification_handler_cpp
 
 std::vector<api_route> notification_routes(notification_gateway& gateway) {
+  using namespace notification_handler_cpp;
   using enum http::method;
   const auto channels = channel_spec::kind.group.english;
   return {

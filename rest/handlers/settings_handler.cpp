@@ -4,6 +4,7 @@
 #include "rest/json/settings_fields.hpp"
 
 namespace statushive::rest {
+namespace settings_handler_cpp {
 namespace {
 
 shown_resource revision_of(const settings& shown) {
@@ -23,8 +24,10 @@ void update(settings_gateway& cluster, const api_request& request, const answer&
 }
 
 }  // namespace
+}  // namespace settings_handler_cpp
 
 std::vector<api_route> settings_routes(settings_gateway& cluster) {
+  using namespace settings_handler_cpp;
   const std::string path = "/api/cluster/settings";
   constexpr std::string_view group = "Cluster";
   return {

@@ -8,6 +8,7 @@
 #include "rest/public/page_html.hpp"
 
 namespace statushive::rest {
+namespace status_page_handler_cpp {
 namespace {
 
 constexpr char all[] = "/api/status-pages";
@@ -63,8 +64,10 @@ void preview(status_page_gateway& pages, const api_request& request, const answe
 }
 
 }  // namespace
+}  // namespace status_page_handler_cpp
 
 std::vector<api_route> status_page_routes(status_page_gateway& pages) {
+  using namespace status_page_handler_cpp;
   using enum http::method;
   constexpr std::string_view group = "Status pages";
   const auto fields = status_page_resource().fields();

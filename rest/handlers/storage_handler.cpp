@@ -4,6 +4,7 @@
 #include "rest/json/storage_fields.hpp"
 
 namespace statushive::rest {
+namespace storage_handler_cpp {
 namespace {
 
 void show(storage_gateway& storage, const api_request& request, const answer& to) {
@@ -15,8 +16,10 @@ void compact(storage_gateway& storage, const api_request& request, const answer&
 }
 
 }  // namespace
+}  // namespace storage_handler_cpp
 
 std::vector<api_route> storage_routes(storage_gateway& storage) {
+  using namespace storage_handler_cpp;
   constexpr std::string_view group = "Cluster";
   return {
       {.about = {.method = http::method::get,

@@ -5,6 +5,7 @@
 #include "rest/json/user_fields.hpp"
 
 namespace statushive::rest {
+namespace user_handler_cpp {
 namespace {
 
 constexpr char all[] = "/api/users";
@@ -47,8 +48,10 @@ void team(user_gateway& users, const api_request& request, const answer& to) {
 }
 
 }  // namespace
+}  // namespace user_handler_cpp
 
 std::vector<api_route> user_routes(user_gateway& users) {
+  using namespace user_handler_cpp;
   using enum http::method;
   constexpr std::string_view group = "Users";
   const auto fields = user_resource().fields();

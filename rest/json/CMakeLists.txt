@@ -18,6 +18,3 @@ statushive_library(
     plan_fields.cpp public_page_fields.cpp routes/request_rates.cpp history/series_fields.cpp session_fields.cpp
     settings_fields.cpp history/stats_fields.cpp status_page_fields.cpp storage_fields.cpp user_fields.cpp
   PUBLIC proto_fields proto_model actors_gateway rest_http)
-# Files of one shape: what a resource has is called the same in each of them.
-set_target_properties(rest_json PROPERTIES UNITY_BUILD OFF)
-target_precompile_headers(rest_json PRIVATE <actors/gateway/monitor_gateway.hpp> <proto/fields/answer_field.hpp>)

@@ -8,6 +8,7 @@
 #include "rest/json/paging.hpp"
 
 namespace statushive::rest {
+namespace api_key_fields_cpp {
 namespace {
 
 using enum field_type;
@@ -129,21 +130,22 @@ constexpr resource<shown> one_created_keys(created_key_table);
 constexpr resource<api_key_list> lists(list_table);
 
 }  // namespace
+}  // namespace api_key_fields_cpp
 
 const resource<shown_api_key, api_key_draft>& api_key_resource() {
-  return keys;
+  return api_key_fields_cpp::keys;
 }
 const resource<nothing, api_key_query>& api_key_query_resource() {
-  return queries;
+  return api_key_fields_cpp::queries;
 }
 const resource<shown_api_key>& one_api_key_resource() {
-  return one_keys;
+  return api_key_fields_cpp::one_keys;
 }
 const resource<shown_api_key>& created_api_key_resource() {
-  return one_created_keys;
+  return api_key_fields_cpp::one_created_keys;
 }
 const resource<api_key_list>& api_key_list_resource() {
-  return lists;
+  return api_key_fields_cpp::lists;
 }
 
 }  // namespace statushive::rest

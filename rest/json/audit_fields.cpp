@@ -22,6 +22,7 @@
 #include "rest/json/user_fields.hpp"
 
 namespace statushive::rest {
+namespace audit_fields_cpp {
 namespace {
 
 using enum field_type;
@@ -309,18 +310,20 @@ constexpr resource<nothing, audit_query> queries(query_table);
 constexpr resource<audit_list> lists(list_table);
 
 }  // namespace
+}  // namespace audit_fields_cpp
 
 const resource<shown_audit_record>& audit_resource() {
-  return records;
+  return audit_fields_cpp::records;
 }
 const resource<nothing, audit_query>& audit_query_resource() {
-  return queries;
+  return audit_fields_cpp::queries;
 }
 const resource<audit_list>& audit_list_resource() {
-  return lists;
+  return audit_fields_cpp::lists;
 }
 
 void show_audited(json_writer& to, std::string_view kind, std::string_view bytes) {
+  using namespace audit_fields_cpp;
   const auto known = std::find_if(kinds.begin(), kinds.end(),
                                   [&](const audited_kind& one) { return one.name == kind; });
   bytes.empty() || known == kinds.end() ? to.null() : known->show(to, bytes);

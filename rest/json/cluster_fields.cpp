@@ -7,6 +7,7 @@
 #include "proto/fields/optional_values.hpp"
 
 namespace statushive::rest {
+namespace cluster_fields_cpp {
 namespace {
 
 using enum field_type;
@@ -446,52 +447,53 @@ constexpr resource<nothing, successor> successors(successor_table);
 constexpr resource<nothing, successor> new_owners(new_owner_table);
 
 }  // namespace
+}  // namespace cluster_fields_cpp
 
 const resource<cluster_report>& cluster_resource() {
-  return clusters;
+  return cluster_fields_cpp::clusters;
 }
 const resource<member_report>& member_resource() {
-  return members;
+  return cluster_fields_cpp::members;
 }
 const resource<cluster_report>& one_cluster_resource() {
-  return one_clusters;
+  return cluster_fields_cpp::one_clusters;
 }
 const resource<std::vector<member_report>>& member_list_resource() {
-  return member_lists;
+  return cluster_fields_cpp::member_lists;
 }
 
 const resource<member_report>& one_member_resource() {
-  return one_members;
+  return cluster_fields_cpp::one_members;
 }
 const resource<cluster_health>& health_resource() {
-  return healths;
+  return cluster_fields_cpp::healths;
 }
 const resource<cluster_health>& one_health_resource() {
-  return one_healths;
+  return cluster_fields_cpp::one_healths;
 }
 const resource<shard_report>& shard_resource() {
-  return shards;
+  return cluster_fields_cpp::shards;
 }
 const resource<shard_report>& one_shard_resource() {
-  return one_shards;
+  return cluster_fields_cpp::one_shards;
 }
 const resource<std::vector<shard_report>>& shard_list_resource() {
-  return shard_lists;
+  return cluster_fields_cpp::shard_lists;
 }
 const resource<shown_join_token, join_token_draft>& join_token_resource() {
-  return join_tokens;
+  return cluster_fields_cpp::join_tokens;
 }
 const resource<shown_join_token>& one_join_token_resource() {
-  return one_join_tokens;
+  return cluster_fields_cpp::one_join_tokens;
 }
 const resource<nothing, removal_terms>& removal_resource() {
-  return removals;
+  return cluster_fields_cpp::removals;
 }
 const resource<nothing, successor>& successor_resource() {
-  return successors;
+  return cluster_fields_cpp::successors;
 }
 const resource<nothing, successor>& new_owner_resource() {
-  return new_owners;
+  return cluster_fields_cpp::new_owners;
 }
 
 }  // namespace statushive::rest

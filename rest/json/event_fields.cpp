@@ -10,6 +10,7 @@
 #include "rest/json/status_page_fields.hpp"
 
 namespace statushive::rest {
+namespace event_fields_cpp {
 namespace {
 
 using enum field_type;
@@ -165,8 +166,10 @@ error no_position(std::string_view code, std::string_view where, const std::stri
 }
 
 }  // namespace
+}  // namespace event_fields_cpp
 
 result<event_query> event_request::query(const std::string* header) const {
+  using namespace event_fields_cpp;
   auto wanted = others;
   if (types) {
     auto parsed = parse_event_types(*types);
@@ -185,10 +188,11 @@ result<event_query> event_request::query(const std::string* header) const {
 }
 
 const resource<nothing, event_request>& event_query_resource() {
-  return queries;
+  return event_fields_cpp::queries;
 }
 
 std::string event_text(const event_position& at, const event& what) {
+  using namespace event_fields_cpp;
   const auto type = name_of(what.body);
   json_writer to;
   to.open_object();

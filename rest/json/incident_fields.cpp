@@ -8,6 +8,7 @@
 #include "rest/json/paging.hpp"
 
 namespace statushive::rest {
+namespace incident_fields_cpp {
 namespace {
 
 using enum field_type;
@@ -314,6 +315,7 @@ constexpr resource<report> new_updates(new_update_table);
 constexpr resource<incident_list> lists(list_table);
 
 }  // namespace
+}  // namespace incident_fields_cpp
 
 result<incident_patch> incident_input::changes() const {
   auto all = patch;
@@ -346,31 +348,32 @@ result<incident_draft> incident_input::draft() const {
 }
 
 const resource<incident_report, incident_input>& incident_resource() {
-  return incidents;
+  return incident_fields_cpp::incidents;
 }
 const resource<incident_update, incident_note>& incident_update_resource() {
-  return updates;
+  return incident_fields_cpp::updates;
 }
 const resource<nothing, incident_query>& incident_query_resource() {
-  return queries;
+  return incident_fields_cpp::queries;
 }
 const resource<incident>& one_incident_resource() {
-  return one_incidents;
+  return incident_fields_cpp::one_incidents;
 }
 const resource<opened_incident>& opened_incident_resource() {
-  return opened_incidents;
+  return incident_fields_cpp::opened_incidents;
 }
 const resource<incident_report>& incident_report_resource() {
-  return one_reports;
+  return incident_fields_cpp::one_reports;
 }
 const resource<incident_report>& new_update_resource() {
-  return new_updates;
+  return incident_fields_cpp::new_updates;
 }
 const resource<incident_list>& incident_list_resource() {
-  return lists;
+  return incident_fields_cpp::lists;
 }
 
 const resource<nothing, std::vector<incident_id>>& merge_request_resource() {
+  using namespace incident_fields_cpp;
   static constexpr resource_field<nothing, std::vector<incident_id>> table[] = {
       {{.name = "incident_ids",
         .type = list,

@@ -10,6 +10,7 @@
 #include "rest/json/paging.hpp"
 
 namespace statushive::rest {
+namespace monitor_fields_cpp {
 namespace {
 
 using enum field_type;
@@ -294,6 +295,7 @@ constexpr resource<monitor_details> details(details_table);
 constexpr resource<monitor_list> lists(list_table);
 
 }  // namespace
+}  // namespace monitor_fields_cpp
 
 monitor_draft draft_of(const monitor_patch& body) {
   auto spec = changed({}, body);
@@ -302,22 +304,22 @@ monitor_draft draft_of(const monitor_patch& body) {
 }
 
 const resource<monitor_overview, monitor_patch>& monitor_resource() {
-  return monitors;
+  return monitor_fields_cpp::monitors;
 }
 const resource<monitor_statistics>& monitor_statistics_resource() {
-  return statistics;
+  return monitor_fields_cpp::statistics;
 }
 const resource<nothing, monitor_query>& monitor_query_resource() {
-  return queries;
+  return monitor_fields_cpp::queries;
 }
 const resource<monitor_overview>& one_monitor_resource() {
-  return one_monitors;
+  return monitor_fields_cpp::one_monitors;
 }
 const resource<monitor_details>& monitor_details_resource() {
-  return details;
+  return monitor_fields_cpp::details;
 }
 const resource<monitor_list>& monitor_list_resource() {
-  return lists;
+  return monitor_fields_cpp::lists;
 }
 
 std::string percent(uint32_t basis_points) {

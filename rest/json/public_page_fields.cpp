@@ -8,6 +8,7 @@
 #include "rest/json/monitor_fields.hpp"
 
 namespace statushive::rest {
+namespace public_page_fields_cpp {
 namespace {
 
 using enum field_type;
@@ -322,12 +323,14 @@ constexpr resource_field<public_page, nothing> page_table[] = {
 constexpr resource<public_page> pages(page_table);
 
 }  // namespace
+}  // namespace public_page_fields_cpp
 
 const resource<public_page>& public_page_resource() {
-  return pages;
+  return public_page_fields_cpp::pages;
 }
 
 std::string_view name_of(overall_status status) {
+  using namespace public_page_fields_cpp;
   // Programs know these six; that a monitor is paused stands beside its name.
   if (status == overall_status::paused) status = overall_status::unknown;
   return overall_names[static_cast<size_t>(status) - 1];

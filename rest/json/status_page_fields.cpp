@@ -8,6 +8,7 @@
 #include "rest/json/paging.hpp"
 
 namespace statushive::rest {
+namespace status_page_fields_cpp {
 namespace {
 
 using enum field_type;
@@ -432,21 +433,22 @@ constexpr resource<status_page_details> details(details_table);
 constexpr resource<status_page_list> lists(list_table);
 
 }  // namespace
+}  // namespace status_page_fields_cpp
 
 const resource<status_page, status_page_changes>& status_page_resource() {
-  return pages;
+  return status_page_fields_cpp::pages;
 }
 const resource<nothing, status_page_query>& status_page_query_resource() {
-  return queries;
+  return status_page_fields_cpp::queries;
 }
 const resource<status_page>& one_status_page_resource() {
-  return one_pages;
+  return status_page_fields_cpp::one_pages;
 }
 const resource<status_page_details>& status_page_details_resource() {
-  return details;
+  return status_page_fields_cpp::details;
 }
 const resource<status_page_list>& status_page_list_resource() {
-  return lists;
+  return status_page_fields_cpp::lists;
 }
 
 const resource<page_draft>& draft_resource() {

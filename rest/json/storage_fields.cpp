@@ -5,6 +5,7 @@
 #include "proto/fields/answer_field.hpp"
 
 namespace statushive::rest {
+namespace storage_fields_cpp {
 namespace {
 
 using enum field_type;
@@ -95,15 +96,16 @@ constexpr resource<storage_report> storages(storage_table);
 constexpr resource<storage_report> one_storages(one_storage_table);
 
 }  // namespace
+}  // namespace storage_fields_cpp
 
 const resource<compaction_report>& compaction_resource() {
-  return compactions;
+  return storage_fields_cpp::compactions;
 }
 const resource<storage_report>& storage_resource() {
-  return storages;
+  return storage_fields_cpp::storages;
 }
 const resource<storage_report>& one_storage_resource() {
-  return one_storages;
+  return storage_fields_cpp::one_storages;
 }
 
 }  // namespace statushive::rest

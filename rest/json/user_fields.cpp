@@ -5,6 +5,7 @@
 #include "rest/json/paging.hpp"
 
 namespace statushive::rest {
+namespace user_fields_cpp {
 namespace {
 
 using enum field_type;
@@ -141,6 +142,7 @@ const resource<profile>& colleague_resource() {
 }
 
 }  // namespace
+}  // namespace user_fields_cpp
 
 user_draft user_input::draft() const {
   user_draft made;
@@ -153,19 +155,20 @@ user_draft user_input::draft() const {
 }
 
 const resource<profile, user_input>& user_resource() {
-  return users;
+  return user_fields_cpp::users;
 }
 const resource<nothing, user_query>& user_query_resource() {
-  return queries;
+  return user_fields_cpp::queries;
 }
 const resource<profile>& one_user_resource() {
-  return one_users;
+  return user_fields_cpp::one_users;
 }
 const resource<user_list>& user_list_resource() {
-  return lists;
+  return user_fields_cpp::lists;
 }
 
 const resource<user_list>& team_resource() {
+  using namespace user_fields_cpp;
   static constexpr resource_field<user_list, nothing> table[] = {
       list_field<user_list, colleague_resource, &user_list::users>("colleagues",
                                                                    "By address, with the caller."),

@@ -13,6 +13,7 @@
 #include "storage/doctor/heartbeat_salvage.hpp"
 
 namespace statushive::ctl {
+namespace doctor_cpp {
 namespace {
 
 namespace json = boost::json;
@@ -100,8 +101,10 @@ result<void> examine(context& with, const doctor_arguments& wanted) {
 }
 
 }  // namespace
+}  // namespace doctor_cpp
 
 void add_doctor(CLI::App& to, const choose_verb& choose) {
+  using namespace doctor_cpp;
   auto* doctor = add_verb(
       to, "doctor", "Examine the data directory of a stopped node",
       "Reads everything, changes nothing, and says for each finding what is damaged, what it means "

@@ -14,6 +14,7 @@
 #include "cluster/ctl/table.hpp"
 
 namespace statushive::ctl {
+namespace event_cpp {
 namespace {
 
 namespace json = boost::json;
@@ -171,8 +172,10 @@ void add_filters(CLI::App& to, wanted_events& into) {
 }
 
 }  // namespace
+}  // namespace event_cpp
 
 void add_event(CLI::App& to, const choose_verb& choose) {
+  using namespace event_cpp;
   auto* event = add_noun(to, "event", "What happens in the account, as it happens",
                          {"statushivectl event follow",
                           "statushivectl event follow --types monitor_transitioned -o json",

@@ -13,6 +13,7 @@
 #include "cluster/ctl/table.hpp"
 
 namespace statushive::ctl {
+namespace incident_cpp {
 namespace {
 
 namespace json = boost::json;
@@ -261,8 +262,10 @@ void add_merge(CLI::App& to, const choose_verb& choose) {
 }
 
 }  // namespace
+}  // namespace incident_cpp
 
 void add_incident(CLI::App& to, const choose_verb& choose) {
+  using namespace incident_cpp;
   auto* incident = add_noun(
       to, "incident", "What went wrong, and what was said about it",
       {"statushivectl incident create \"Orders fail\" --severity major",

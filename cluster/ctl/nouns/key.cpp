@@ -14,6 +14,7 @@
 #include "proto/model/api_key.hpp"
 
 namespace statushive::ctl {
+namespace key_cpp {
 namespace {
 
 namespace json = boost::json;
@@ -166,8 +167,10 @@ void add_delete(CLI::App& to, const choose_verb& choose) {
 }
 
 }  // namespace
+}  // namespace key_cpp
 
 void add_key(CLI::App& to, const choose_verb& choose) {
+  using namespace key_cpp;
   auto* key = add_noun(to, "key", "API keys, with which programs act for you",
                        {"statushivectl key create --name ci --scope write --expires 30d",
                         "statushivectl key list", "statushivectl key delete ID"});

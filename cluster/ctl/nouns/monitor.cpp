@@ -17,6 +17,7 @@
 #include "proto/model/checks/check_types.hpp"
 
 namespace statushive::ctl {
+namespace monitor_cpp {
 namespace {
 
 namespace json = boost::json;
@@ -321,8 +322,10 @@ void add_activity(CLI::App& to, const choose_verb& choose, const std::string& na
 }
 
 }  // namespace
+}  // namespace monitor_cpp
 
 void add_monitor(CLI::App& to, const choose_verb& choose) {
+  using namespace monitor_cpp;
   auto* monitor = add_noun(
       to, "monitor", "What is checked",
       {"statushivectl monitor create Shop https://example.com/ --interval 60s",

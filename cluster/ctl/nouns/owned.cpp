@@ -14,6 +14,7 @@
 #include "proto/model/owned_specs.hpp"
 
 namespace statushive::ctl {
+namespace owned_cpp {
 namespace {
 
 namespace json = boost::json;
@@ -130,6 +131,7 @@ void add_noun_of(CLI::App& to, const choose_verb& choose, const owned_noun& noun
 }
 
 }  // namespace
+}  // namespace owned_cpp
 
 std::string command_of(std::string_view noun) {
   std::string command(noun);
@@ -138,6 +140,7 @@ std::string command_of(std::string_view noun) {
 }
 
 void add_owned_nouns(CLI::App& to, const choose_verb& choose) {
+  using namespace owned_cpp;
   owned_specs::each([&]<class Spec>() { add_noun_of(to, choose, {Spec::kind, Spec::rows()}); });
 }
 

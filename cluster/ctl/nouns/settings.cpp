@@ -20,6 +20,7 @@
 #include "proto/vocabulary/text.hpp"
 
 namespace statushive::ctl {
+namespace settings_cpp {
 namespace {
 
 namespace json = boost::json;
@@ -247,8 +248,10 @@ void add_set(CLI::App& to, const choose_verb& choose) {
 }
 
 }  // namespace
+}  // namespace settings_cpp
 
 void add_settings(CLI::App& to, const choose_verb& choose) {
+  using namespace settings_cpp;
   auto* settings =
       add_noun(to, "settings", "What is equal on all nodes (for administrators)",
                {"statushivectl settings list", "statushivectl settings set require_apikey true"});

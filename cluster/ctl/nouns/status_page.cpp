@@ -14,6 +14,7 @@
 #include "cluster/ctl/table.hpp"
 
 namespace statushive::ctl {
+namespace status_page_cpp {
 namespace {
 
 namespace json = boost::json;
@@ -192,8 +193,10 @@ void add_update(CLI::App& to, const choose_verb& choose) {
 }
 
 }  // namespace
+}  // namespace status_page_cpp
 
 void add_status_page(CLI::App& to, const choose_verb& choose) {
+  using namespace status_page_cpp;
   auto* page = add_noun(to, "status-page", "What others see of your monitors",
                         {"statushivectl status-page create \"My Status\" --monitor ID",
                          "statushivectl status-page update ID --theme dark"});

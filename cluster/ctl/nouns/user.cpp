@@ -16,6 +16,7 @@
 #include "proto/fields/meant.hpp"
 
 namespace statushive::ctl {
+namespace user_cpp {
 namespace {
 
 namespace json = boost::json;
@@ -289,8 +290,10 @@ void add_password(CLI::App& to, const choose_verb& choose) {
 }
 
 }  // namespace
+}  // namespace user_cpp
 
 void add_user(CLI::App& to, const choose_verb& choose) {
+  using namespace user_cpp;
   auto* user =
       add_noun(to, "user", "Who logs in, and what they may do",
                {"statushivectl user create --email ada@example.com --role editor --plan pro",

@@ -3,6 +3,7 @@
 #include "rest/documents/catalogue.hpp"
 
 namespace statushive::rest {
+namespace french_cluster_cpp {
 namespace {
 
 /// What the cluster is, how it is operated, and how it is set.
@@ -70,9 +71,10 @@ constexpr auto texts = std::to_array<translation>({
 });
 
 }  // namespace
+}  // namespace french_cluster_cpp
 
 std::span<const translation> french_cluster() {
-  return texts;
+  return french_cluster_cpp::texts;
 }
 
 }  // namespace statushive::rest

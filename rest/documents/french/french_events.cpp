@@ -3,6 +3,7 @@
 #include "rest/documents/catalogue.hpp"
 
 namespace statushive::rest {
+namespace french_events_cpp {
 namespace {
 
 /// What the route of events and its parameters mean.
@@ -23,9 +24,10 @@ constexpr auto texts = std::to_array<translation>({
 });
 
 }  // namespace
+}  // namespace french_events_cpp
 
 std::span<const translation> french_events() {
-  return texts;
+  return french_events_cpp::texts;
 }
 
 }  // namespace statushive::rest

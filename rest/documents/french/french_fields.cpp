@@ -3,6 +3,7 @@
 #include "rest/documents/catalogue.hpp"
 
 namespace statushive::rest {
+namespace french_fields_cpp {
 namespace {
 
 /// What fields and parameters mean, and what their absence does.
@@ -110,9 +111,10 @@ constexpr auto texts = std::to_array<translation>({
 });
 
 }  // namespace
+}  // namespace french_fields_cpp
 
 std::span<const translation> french_fields() {
-  return texts;
+  return french_fields_cpp::texts;
 }
 
 }  // namespace statushive::rest

@@ -3,6 +3,7 @@
 #include "rest/documents/catalogue.hpp"
 
 namespace statushive::rest {
+namespace french_incidents_cpp {
 namespace {
 
 /// What the routes and fields of incidents, their templates and status pages mean.
@@ -56,9 +57,10 @@ constexpr auto texts = std::to_array<translation>({
 });
 
 }  // namespace
+}  // namespace french_incidents_cpp
 
 std::span<const translation> french_incidents() {
-  return texts;
+  return french_incidents_cpp::texts;
 }
 
 }  // namespace statushive::rest

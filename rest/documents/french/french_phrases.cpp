@@ -3,6 +3,7 @@
 #include "rest/documents/catalogue.hpp"
 
 namespace statushive::rest {
+namespace french_phrases_cpp {
 namespace {
 
 /// Headings, labels and what fields hold.
@@ -62,9 +63,10 @@ constexpr auto texts = std::to_array<translation>({
 });
 
 }  // namespace
+}  // namespace french_phrases_cpp
 
 std::span<const translation> french_phrases() {
-  return texts;
+  return french_phrases_cpp::texts;
 }
 
 }  // namespace statushive::rest

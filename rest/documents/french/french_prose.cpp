@@ -3,6 +3,7 @@
 #include "rest/documents/catalogue.hpp"
 
 namespace statushive::rest {
+namespace french_prose_cpp {
 namespace {
 
 /// The conventions, and what pages say about themselves.
@@ -221,9 +222,10 @@ constexpr auto texts = std::to_array<translation>({
 });
 
 }  // namespace
+}  // namespace french_prose_cpp
 
 std::span<const translation> french_prose() {
-  return texts;
+  return french_prose_cpp::texts;
 }
 
 }  // namespace statushive::rest

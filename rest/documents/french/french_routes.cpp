@@ -3,6 +3,7 @@
 #include "rest/documents/catalogue.hpp"
 
 namespace statushive::rest {
+namespace french_routes_cpp {
 namespace {
 
 /// Groups of routes, and what each route does.
@@ -114,9 +115,10 @@ constexpr auto texts = std::to_array<translation>({
 });
 
 }  // namespace
+}  // namespace french_routes_cpp
 
 std::span<const translation> french_routes() {
-  return texts;
+  return french_routes_cpp::texts;
 }
 
 }  // namespace statushive::rest

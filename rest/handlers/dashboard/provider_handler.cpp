@@ -7,6 +7,7 @@
 #include "rest/handlers/dashboard/session_cookie.hpp"
 
 namespace statushive::rest {
+namespace provider_handler_cpp {
 namespace {
 
 /// `SEED.SCREEN`. Browsers send no Strict one with the way back from another site.
@@ -84,9 +85,11 @@ void finish(const provider_parts& with, const api_request& asked, const answer& 
 }
 
 }  // namespace
+}  // namespace provider_handler_cpp
 
 std::vector<api_route> provider_routes(provider_gateway& provider, const outside_address& outside,
                                        const api_log& log) {
+  using namespace provider_handler_cpp;
   const auto about = [](const char* name, std::string_view summary) {
     return route_description{.method = http::method::get,
                              .pattern = std::string(session_path) + name,

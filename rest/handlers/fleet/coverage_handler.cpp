@@ -7,6 +7,7 @@
 #include "rest/json/fleet/coverage_fields.hpp"
 
 namespace statushive::rest {
+namespace coverage_handler_cpp {
 namespace {
 
 using enum http::method;
@@ -75,8 +76,10 @@ void show(fleet_gateway& fleet, const api_request& request, const answer& to) {
 }
 
 }  // namespace
+}  // namespace coverage_handler_cpp
 
 void add_alert_coverage(std::vector<api_route>& routes, fleet_gateway& fleet) {
+  using namespace coverage_handler_cpp;
   for (auto& route : routes) {
     if (const auto what = effect_of(route.about); what != effect::none)
       count_after(route, fleet, what);

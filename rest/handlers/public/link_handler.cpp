@@ -7,6 +7,7 @@
 #include "rest/public/link_pages.hpp"
 
 namespace statushive::rest {
+namespace link_handler_cpp {
 namespace {
 
 constexpr const char* html = "text/html; charset=utf-8";
@@ -60,8 +61,10 @@ void subscribe(notification_gateway& gateway, const api_request& request, const 
 }
 
 }  // namespace
+}  // namespace link_handler_cpp
 
 std::vector<api_route> link_routes(notification_gateway& gateway) {
+  using namespace link_handler_cpp;
   std::vector<api_route> routes;
   const auto add = [&](const char* pattern, std::string_view question, std::string_view deed,
                        auto* handle) {

@@ -12,6 +12,7 @@
 #include "rest/public/page_rendering.hpp"
 
 namespace statushive::rest {
+namespace public_page_handler_cpp {
 namespace {
 
 using handler = std::function<void(const api_request&, const answer&)>;
@@ -175,8 +176,10 @@ handler entering(const page_gateways& with) {
 }
 
 }  // namespace
+}  // namespace public_page_handler_cpp
 
 std::vector<api_route> public_page_routes(const page_gateways& with) {
+  using namespace public_page_handler_cpp;
   using enum http::method;
   std::vector<api_route> routes;
   const auto add = [&](http::method method, std::string pattern, std::string_view summary,

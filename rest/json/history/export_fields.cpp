@@ -8,6 +8,7 @@
 #include "rest/json/history/time_range_parameters.hpp"
 
 namespace statushive::rest {
+namespace export_fields_cpp {
 namespace {
 
 using enum field_type;
@@ -120,21 +121,24 @@ constexpr resource_field<nothing, export_query> query_table[] = {
 constexpr resource<nothing, export_query> queries(query_table);
 
 }  // namespace
+}  // namespace export_fields_cpp
 
 std::string_view content_type_of(export_kind kind) {
   return kind == export_kind::csv ? csv_content_type : ndjson_content_type;
 }
 
 std::string_view name_of(export_kind kind) {
+  using namespace export_fields_cpp;
   return kind_names[static_cast<size_t>(kind)];
 }
 
 export_format format_of(export_kind kind) {
+  using namespace export_fields_cpp;
   return kind == export_kind::csv ? csv_format() : ndjson_format();
 }
 
 const resource<nothing, export_query>& export_query_resource() {
-  return queries;
+  return export_fields_cpp::queries;
 }
 
 }  // namespace statushive::rest

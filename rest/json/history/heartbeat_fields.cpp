@@ -9,6 +9,7 @@
 #include "rest/json/paging.hpp"
 
 namespace statushive::rest {
+namespace heartbeat_fields_cpp {
 namespace {
 
 using enum field_type;
@@ -151,15 +152,16 @@ constexpr resource<nothing, heartbeat_query> queries(query_table);
 constexpr resource<heartbeat_page> lists(list_table);
 
 }  // namespace
+}  // namespace heartbeat_fields_cpp
 
 const resource<shown_heartbeat>& heartbeat_resource() {
-  return heartbeats;
+  return heartbeat_fields_cpp::heartbeats;
 }
 const resource<nothing, heartbeat_query>& heartbeat_query_resource() {
-  return queries;
+  return heartbeat_fields_cpp::queries;
 }
 const resource<heartbeat_page>& heartbeat_list_resource() {
-  return lists;
+  return heartbeat_fields_cpp::lists;
 }
 
 std::optional<int> status_of(check_result result) {

@@ -9,6 +9,7 @@
 #include "rest/json/history/time_range_parameters.hpp"
 
 namespace statushive::rest {
+namespace series_fields_cpp {
 namespace {
 
 using enum field_type;
@@ -97,18 +98,19 @@ constexpr resource<nothing, series_query> queries(query_table);
 constexpr resource<monitor_series> ones(one_table);
 
 }  // namespace
+}  // namespace series_fields_cpp
 
 const resource<nothing, series_query>& series_query_resource() {
-  return queries;
+  return series_fields_cpp::queries;
 }
 const resource<monitor_series::point>& series_point_resource() {
-  return points;
+  return series_fields_cpp::points;
 }
 const resource<monitor_series>& series_resource() {
-  return series;
+  return series_fields_cpp::series;
 }
 const resource<monitor_series>& one_series_resource() {
-  return ones;
+  return series_fields_cpp::ones;
 }
 
 }  // namespace statushive::rest

@@ -9,6 +9,7 @@
 #include "rest/json/history/measured_fields.hpp"
 
 namespace statushive::rest {
+namespace stats_fields_cpp {
 namespace {
 
 using enum field_type;
@@ -143,18 +144,19 @@ constexpr resource<nothing, stats_query> queries(query_table);
 constexpr resource<window_statistics> ones(one_table);
 
 }  // namespace
+}  // namespace stats_fields_cpp
 
 const resource<check_counts>& check_counts_resource() {
-  return counts;
+  return stats_fields_cpp::counts;
 }
 const resource<nothing, stats_query>& stats_query_resource() {
-  return queries;
+  return stats_fields_cpp::queries;
 }
 const resource<window_statistics>& stats_resource() {
-  return stats;
+  return stats_fields_cpp::stats;
 }
 const resource<window_statistics>& one_stats_resource() {
-  return ones;
+  return stats_fields_cpp::ones;
 }
 
 }  // namespace statushive::rest
