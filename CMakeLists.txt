@@ -34,6 +34,14 @@ if(STATUSHIVE_SANITIZE)
   endforeach()
 endif()
 
+if(CMAKE_BUILD_TYPE STREQUAL Release)
+  # No check, heartbeat or request spends measurable time in these, and they compile faster when optimised less.
+  target_compile_options(cluster_ctl PRIVATE -Og)
+  foreach(target cluster_admission cluster_restore rest_daemon rest_documents rest_handlers storage_doctor)
+    target_compile_options(${target} PRIVATE -O1)
+  endforeach()
+endif()
+
 if(STATUSHIVE_TESTS)
   enable_testing()
   add_subdirectory(tests)
