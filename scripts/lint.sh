@@ -23,7 +23,7 @@ mapfile -t files < <({
 [ ${#files[@]} -gt 0 ] || { echo "lint: no file is new"; exit 0; }
 echo "lint: ${#files[@]} new files"
 code=0
-clang-format --dry-run -Werror "${files[@]}" || code=1
+clang-format-22 --dry-run -Werror "${files[@]}" || code=1
 cp tests/integration/npm/eslint.config.mjs build/npm
 git diff --name-only --diff-filter=A "$since" -- '*.mjs' '*.ts' '*.tsx' |
   xargs -r build/npm/node_modules/.bin/eslint --config build/npm/eslint.config.mjs || code=1

@@ -5,8 +5,8 @@ namespace statushive::notify {
 void sender_pool::run(job what) {
   std::unique_lock lock(mutex_);
   if (free_.empty()) {
-    auto thread = std::make_unique<worker>(
-        "sender", [] { return worker::until_woken; }, on_failure_);
+    auto thread =
+        std::make_unique<worker>("sender", [] { return worker::until_woken; }, on_failure_);
     free_.push_back(&all_.emplace_back(sender{make_transport(is_stopping_), std::move(thread)}));
   }
   auto* const one = free_.back();

@@ -145,9 +145,9 @@ std::vector<checks::check_request> sight::choose(sense with, const failed_check*
         with == sense::names ? one->is_looked_up : sense_of(none, one->address) == with;
     if (!is_fit || one->watched_until < watched_at ||
         (because != nullptr && is_same(own_host, because->address)) ||
-        std::ranges::any_of(chosen, [&](const auto& other) {
-          return is_same(host_of(other.request), other.address);
-        })) {
+        std::ranges::any_of(
+            chosen,
+            [&](const auto& other) { return is_same(host_of(other.request), other.address); })) {
       ++one;
       continue;
     }

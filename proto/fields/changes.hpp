@@ -25,18 +25,18 @@ class changes {
   /// The member's new value, for writing: `patch[&monitor_spec::name] = "Shop"`. REQUIRES: it has a
   /// row.
   template <class Member>
-  [[nodiscard]] Member& operator[](Member T::*member) {
+  [[nodiscard]] Member& operator[](Member T::* member) {
     set_ |= bit_of(member);
     return values_.*member;
   }
   /// Null where the member stays as it is.
   template <class Member>
-  [[nodiscard]] const Member* find(Member T::*member) const {
+  [[nodiscard]] const Member* find(Member T::* member) const {
     return (set_ & bit_of(member)) != 0 ? &(values_.*member) : nullptr;
   }
   /// Leaves the member as it is, after all.
   template <class Member>
-  void forget(Member T::*member) {
+  void forget(Member T::* member) {
     values_.*member = Member();
     set_ &= ~bit_of(member);
   }
@@ -66,7 +66,7 @@ class changes {
   friend constexpr member_type detail::make_member_type();
 
   template <class Member>
-  [[nodiscard]] uint64_t bit_of(Member T::*member) const {
+  [[nodiscard]] uint64_t bit_of(Member T::* member) const {
     const auto rows = T::rows().rows();
     for (size_t i = 0; i < rows.size(); ++i) {
       if (rows[i].in(&values_) == &(values_.*member)) return uint64_t{1} << i;

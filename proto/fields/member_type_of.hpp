@@ -25,9 +25,7 @@ class changes;
 namespace detail {
 
 template <class T>
-concept has_rows = requires {
-  T::rows();
-};
+concept has_rows = requires { T::rows(); };
 template <class T>
 inline constexpr bool is_duration = false;
 template <class Rep, class Period>
@@ -49,9 +47,7 @@ inline constexpr bool is_maybe = false;
 template <class T>
 inline constexpr bool is_maybe<std::optional<T>> = true;
 template <class T>
-concept has_alternatives = requires {
-  T::alternatives();
-};
+concept has_alternatives = requires { T::alternatives(); };
 template <class T>
 inline constexpr bool is_changes = false;
 template <class T>

@@ -154,8 +154,7 @@ class record {
     const auto* usual = usual_of<T>();
     return [&]<size_t... I>(std::index_sequence<I...>) {
       return ((uint64_t{Table.rows[Table.by_number[I]].is_telling(value, usual)} << I) | ... | 0U);
-    }
-    (std::make_index_sequence<Table.rows.size()>());
+    }(std::make_index_sequence<Table.rows.size()>());
   }
   template <class T>
   static const void* usual_of() {

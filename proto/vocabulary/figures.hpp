@@ -43,8 +43,8 @@ using figure_rows = std::vector<figure<Of>>;
 class figure_value : public std::variant<double, histogram::snapshot> {
  public:
   template <class Number>
-  requires std::is_arithmetic_v<Number> figure_value(Number value)
-      : variant(static_cast<double>(value)) {}
+    requires std::is_arithmetic_v<Number>
+  figure_value(Number value) : variant(static_cast<double>(value)) {}
   template <class Count, class Period>
   figure_value(std::chrono::duration<Count, Period> value)
       : variant(std::chrono::duration<double>(value).count()) {}

@@ -203,9 +203,12 @@ bool is_good_for_now(const std::string& pem, const std::vector<std::string>& nam
   const owned<X509> own(PEM_read_bio_X509(in.get(), nullptr, nullptr, nullptr));
   if (!own) return false;
   const auto holds = cluster::validity_of(cluster::bytes_of(own.get()));
-  return holds && now < holds->renewal() && std::ranges::all_of(names, [&](const auto& name) {
-           return X509_check_host(own.get(), name.data(), name.size(), 0, nullptr) == 1;
-         });
+  return holds && now < holds->renewal() &&
+         std::ranges::all_of(
+             names,
+             [&](const auto& name) {
+               return X509_check_host(own.get(), name.data(), name.size(), 0, nullptr) == 1;
+             });
 }
 
 }  // namespace statushive::rest

@@ -24,7 +24,7 @@ std::string stamp_of(const std::vector<http::certificate_files>& all) {
   std::string stamp;
   for (const auto& files : all) {
     for (const auto& path : {files.chain, files.key}) {
-      struct stat found {};
+      struct stat found{};
       if (::stat(path.c_str(), &found) != 0) continue;
       stamp += std::to_string(found.st_ino) + ' ' + std::to_string(found.st_ctim.tv_sec) + '.' +
                std::to_string(found.st_ctim.tv_nsec) + ' ' + std::to_string(found.st_size) + '\n';

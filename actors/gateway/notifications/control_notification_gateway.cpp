@@ -82,21 +82,21 @@ class control_notification_gateway final : public notification_gateway {
 
   void list(const caller& who, const notification_query& query,
             reply<notification_list> answer) override {
-    read_later(
-        services_, who.account, std::move(answer),
-        [this, account = who.account, query]() -> result<notification_list> {
-          storage::notification_filter filter{query.channel, {}, query.state};
-          if (query.subject) filter.subjects = {*query.subject};
-          auto found = list_notifications(state(), account, filter, {query.limit, query.offset});
-          if (!found) return found.failure();
-          notification_list listed{{}, found->total};
-          for (auto& message : found->notifications) {
-            auto one = shown(std::move(message));
-            if (!one) return one.failure();
-            listed.notifications.push_back(*std::move(one));
-          }
-          return listed;
-        });
+    read_later(services_, who.account, std::move(answer),
+               [this, account = who.account, query]() -> result<notification_list> {
+                 storage::notification_filter filter{query.channel, {}, query.state};
+                 if (query.subject) filter.subjects = {*query.subject};
+                 auto found =
+                     list_notifications(state(), account, filter, {query.limit, query.offset});
+                 if (!found) return found.failure();
+                 notification_list listed{{}, found->total};
+                 for (auto& message : found->notifications) {
+                   auto one = shown(std::move(message));
+                   if (!one) return one.failure();
+                   listed.notifications.push_back(*std::move(one));
+                 }
+                 return listed;
+               });
   }
 
   void retry(const caller& who, const notification_id& id,

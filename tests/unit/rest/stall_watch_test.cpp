@@ -17,8 +17,7 @@ struct fixture {
   fixture() { seen.consensus.leader = node_id(1); }
 
   /// What is reported after so long, as one text. `each` changes the readings before each look.
-  std::string after(
-      std::chrono::milliseconds span, const std::function<void()>& each = [] {}) {
+  std::string after(std::chrono::milliseconds span, const std::function<void()>& each = [] {}) {
     cluster::node_troubles found;
     for (; span > 0ms; span -= stall_watch::look_every) {
       now += stall_watch::look_every;

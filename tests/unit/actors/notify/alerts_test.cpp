@@ -22,7 +22,7 @@ struct shop_cluster : notifying_cluster {
   monitor shop = add_monitor("Shop");
 
   template <class Spec, class Member>
-  void change(const strong_id<Spec>& id, Member Spec::*member, std::type_identity_t<Member> to) {
+  void change(const strong_id<Spec>& id, Member Spec::* member, std::type_identity_t<Member> to) {
     update_owned<Spec> update{id, {}};
     update.patch[member] = std::move(to);
     BOOST_REQUIRE(edit(update).has_value());

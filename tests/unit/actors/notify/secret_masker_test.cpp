@@ -118,17 +118,16 @@ BOOST_AUTO_TEST_CASE(a_fetched_token_and_the_secret_that_fetched_it_do_not_come_
   const boost::json::object settings{{"oauth_url", "https://login.example/token"},
                                      {"oauth_client", "id"},
                                      {"oauth_secret", "client secret&1"}};
+  BOOST_TEST(words_after("email", settings, [](const arrival& one) {
+               if (has(one.request.url, "login"))
+                 return provider_answer{200, R"({"access_token":"fetched.token"})"};
+               return provider_answer{454,
+                                      "454 " + to_base64("user=a\1auth=Bearer fetched.token\1\1")};
+             }) == "454 ***");
   BOOST_TEST(
-      words_after("email", settings, [](const arrival& one) {
-        if (has(one.request.url, "login"))
-          return provider_answer{200, R"({"access_token":"fetched.token"})"};
-        return provider_answer{454, "454 " + to_base64("user=a\1auth=Bearer fetched.token\1\1")};
-      }) == "454 ***");
-  BOOST_TEST(has(words_after("email", settings,
-                             [](const arrival& one) {
-                               return provider_answer{500, one.request.body};
-                             }),
-                 "&client_secret=***&"));
+      has(words_after("email", settings,
+                      [](const arrival& one) { return provider_answer{500, one.request.body}; }),
+          "&client_secret=***&"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()
