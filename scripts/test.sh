@@ -37,10 +37,14 @@ run_tests() {
 }
 jobs=$((2 * $(nproc)))
 
-install_for_building() { scripts/install_packages.sh build backport test && scripts/install_npm.sh dashboard; }
+# What only the tests need is installed during the build, unless sudo may ask for a password in the middle of it.
+first=clang
+[ "$(id -u)" = 0 ] || first="test"
+install_for_building() { scripts/install_packages.sh build backport "$first" && scripts/install_npm.sh dashboard; }
 part "packages" install_for_building
 mkdir -p build
-env --default-signal=INT sh -c 'scripts/install_npm.sh tests && scripts/unpack_servers.sh' >build/test-packages.log 2>&1 &
+env --default-signal=INT sh -c 'scripts/install_packages.sh test && scripts/install_npm.sh tests && scripts/unpack_servers.sh' \
+  >build/test-packages.log 2>&1 &
 test_packages=$!
 part "configuring" cmake --preset dev
 
