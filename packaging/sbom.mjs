@@ -5,10 +5,11 @@ import fs from 'node:fs';
 
 const [version, ...packages] = process.argv.slice(2);
 const library = (name, its, purl) => ({type: 'library', name, version: its, purl});
+const release = /^VERSION_ID="?(\d+)/m.exec(fs.readFileSync('/etc/os-release', 'utf8'))[1];
 
 const debian = execFileSync('dpkg-query', ['-W', '-f', '${Package} ${Version} ${Architecture}\n', ...packages], {encoding: 'utf8'})
   .trim().split('\n').map((line) => line.split(' '))
-  .map(([name, its, arch]) => library(name, its, `pkg:deb/debian/${encodeURIComponent(name)}@${encodeURIComponent(its)}?arch=${arch}&distro=debian-12`));
+  .map(([name, its, arch]) => library(name, its, `pkg:deb/debian/${encodeURIComponent(name)}@${encodeURIComponent(its)}?arch=${arch}&distro=debian-${release}`));
 
 const locked = JSON.parse(fs.readFileSync(new URL('../rest/dashboard/package-lock.json', import.meta.url))).packages;
 const npm = Object.entries(locked).filter(([place]) => place && !place.includes('esbuild')).map(([place, {version: its}]) => {

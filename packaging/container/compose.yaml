@@ -1,3 +1,5 @@
+# For installations that were made with this file, on the image of scripts/package.sh. New ones use compose.yaml or
+# compose.cluster.yaml in the repository's root; docs/install.md says how to move there.
 # One node:     docker compose up -d
 # Three nodes:  echo "TOKEN_B=$(docker compose exec -T a statushivectl member add-token --local)" >> .env
 #               echo "TOKEN_C=$(docker compose exec -T a statushivectl member add-token --local)" >> .env
