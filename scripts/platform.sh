@@ -68,3 +68,12 @@ build_image() {
   # Only Docker's image format has a health check.
   DOCKER_BUILDKIT=1 BUILDAH_FORMAT=docker "$platform" build --tag "$@" .
 }
+
+# Appends to the array `options` what passes the caller's STATUSHIVE_* variables into a container. It passes only their
+# names, because a value may be secret.
+pass_variables() {
+  local name
+  for name in ${!STATUSHIVE_*}; do
+    case $name in STATUSHIVE_ENGINE | STATUSHIVE_OS_RELEASE | STATUSHIVE_DATA_DIR) ;; *) options+=(--env "$name") ;; esac
+  done
+}

@@ -15,5 +15,6 @@ options=(--rm --init --shm-size 1g --volume "$PWD:/src:ro" --volume statushive-t
 options+=(--cap-add SYS_ADMIN --cap-add NET_ADMIN --cap-add NET_RAW --cap-add SYS_PTRACE --security-opt apparmor=unconfined)
 # With SELinux, the alternative would be to relabel the user's files.
 options+=(--security-opt label=disable)
+pass_variables
 if [ -t 0 ] && [ -t 1 ]; then options+=(--interactive --tty); fi
 exec "$platform" run "${options[@]}" localhost/statushive-test scripts/test.sh "$@"
