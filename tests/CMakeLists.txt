@@ -61,7 +61,7 @@ function(statushive_has_repeats)
 endfunction()
 
 add_subdirectory(support)
-foreach(folder unit/proto unit/storage unit/cluster unit/actors unit/rest actor sim integration)
+foreach(folder unit/proto unit/storage unit/cluster unit/actors unit/rest actor sim integration packaging)
   add_subdirectory(${folder})
 endforeach()
 
