@@ -47,7 +47,7 @@ start_node() {
   "$@" >"$ready" </dev/null &
   node=$!
   set +m
-  trap stop_node INT TERM HUP
+  trap 'was_interrupted=yes; stop_node' INT TERM HUP
   while ! grep -q '^statushived ready' "$ready"; do
     kill -0 "$node" 2>/dev/null || wait_for_node
     sleep 0.1 || true
@@ -58,9 +58,9 @@ start_node() {
 wait_for_node() {
   local code
   while :; do
-    code=0
+    code=0 was_interrupted=no
     wait "$node" || code=$?
-    kill -0 "$node" 2>/dev/null || break
+    [ $was_interrupted = yes ] || break
   done
   rm -f "$ready"
   exit "$code"

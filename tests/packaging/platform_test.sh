@@ -24,7 +24,7 @@ debian() {
   stand_in scripts/install_packages.sh
   stand_in scripts/build.sh "${2:-}"
   stand_in build/release/bin/statushived 'trap "echo stopped >&2; exit 0" TERM
-    echo "statushived ready http=127.0.0.1:4711 cluster=- node=a"; while :; do sleep 0.02; done'
+    echo "statushived ready http=127.0.0.1:4711 cluster=- node=a"; while [ -d scripts ]; do sleep 0.02; done'
 }
 quickstart() { PATH=$bin "$clone/scripts/quickstart.sh" "$@"; }
 run_test_sh() { PATH=$bin "$clone/scripts/test.sh" "$@"; }
@@ -157,7 +157,8 @@ test_a_failed_build_or_start_ends_with_its_exit_code() {
   lacks "$output" 'StatusHive runs'
 }
 test_a_signal_stops_the_container() {
-  engine docker 'run*) echo "statushived ready http=0.0.0.0:8080 x"; until [ -e stopped ]; do sleep 0.02; done ;; stop*) : >stopped ;;'
+  engine docker 'run*) echo "statushived ready http=0.0.0.0:8080 x"; until [ -e stopped ] || [ ! -d scripts ]; do sleep 0.02; done ;;
+    stop*) : >stopped; sleep 0.2 ;;'
   quickstart_in_background
   eventually grep -q 'Ctrl-C' "$output"
   kill -TERM $script
@@ -172,7 +173,7 @@ test_test_sh_passes_its_arguments_variables_and_exit_code_through_the_container(
   contains "$calls" '[--target] [test]' "[--volume] [$clone:/src:ro]" '[label=disable]' '[scripts/test.sh] [-R] [a b]'
 }
 test_the_node_starts_before_the_command_line_is_built() {
-  debian trixie '[ $# = 1 ] || until [ -e go ]; do sleep 0.02; done'
+  debian trixie '[ $# = 1 ] || until [ -e go ] || [ ! -d scripts ]; do sleep 0.02; done'
   quickstart_in_background
   eventually grep -q 'is being built' "$output"
   contains "$output" 'StatusHive runs on http://127.0.0.1:4711' 'my\ clone/build/release/bin'
