@@ -52,7 +52,7 @@ set_property(TEST integration/notifications/providers APPEND PROPERTY
 set_tests_properties(integration/notifications/faults PROPERTIES PROCESSORS 3)
 
 set(scripts accounts/rescue checks/monitors checks/pushes checks/reasons edge/acme edge/bounds edge/https
-            faults/checker_test release/secrets)
+            faults/checker_test release/secrets release/table_format)
 if(STATUSHIVE_DASHBOARD)
   list(APPEND scripts accounts/provider accounts/second_factor)
 endif()
