@@ -24,7 +24,7 @@ if [ "${1:-}" = repeats ]; then
 fi
 if [ "${1:-}" = faults ]; then
   shift
-  if [ -z "${STATUSHIVE_BIN_DIR:-}" ] && [ "${1:-}" != --help ]; then "$root/scripts/quickstart.sh" --no-start; fi
+  if [ -z "${STATUSHIVE_BIN_DIR:-}" ] && [ "${1:-}" != --help ]; then "$root/scripts/build.sh"; fi
   STATUSHIVE_BIN_DIR=${STATUSHIVE_BIN_DIR:-$root/build/release/bin} fault_test "$@"
   exit
 fi
