@@ -39,6 +39,7 @@ port=$((10#${BASH_REMATCH[1]}))
 case $data_dir in '' | /*) ;; *) data_dir=$PWD/${data_dir#./} ;; esac
 cd "$here"
 
+is_ready() { grep -q '^statushived ready' "$ready"; }
 # start_node COMMAND...: starts the node, and returns with its `address` when it serves. The caller defines stop_node.
 start_node() {
   ready=$(mktemp)
@@ -48,10 +49,8 @@ start_node() {
   node=$!
   set +m
   trap 'was_interrupted=yes; stop_node' INT TERM HUP
-  while ! grep -q '^statushived ready' "$ready"; do
-    kill -0 "$node" 2>/dev/null || wait_for_node
-    sleep 0.1 || true
-  done
+  while kill -0 "$node" 2>/dev/null && ! is_ready; do sleep 0.1 || true; done
+  is_ready || wait_for_node
   address=127.0.0.1:$(sed -nE 's/^statushived ready http=[^ ]*:([0-9]+) .*/\1/p' "$ready")
 }
 # Waits for the node's end, also when a signal cuts a wait short, and exits with its exit code.

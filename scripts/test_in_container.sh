@@ -17,4 +17,7 @@ options+=(--cap-add SYS_ADMIN --cap-add NET_ADMIN --cap-add NET_RAW --cap-add SY
 options+=(--security-opt label=disable)
 pass_variables
 if [ -t 0 ] && [ -t 1 ]; then options+=(--interactive --tty); fi
-exec "$platform" run "${options[@]}" localhost/statushive-test scripts/test.sh "$@"
+# The jobs are counted inside, where a virtual machine may have much less memory than this one.
+# shellcheck disable=SC2016
+exec "$platform" run "${options[@]}" localhost/statushive-test \
+  sh -c 'CMAKE_BUILD_PARALLEL_LEVEL=$(scripts/build_jobs.sh) exec "$@"' - scripts/test.sh "$@"
