@@ -14,6 +14,7 @@
 #include "actors/outage/outage_reconciler.hpp"
 #include "actors/page/page_builder.hpp"
 #include "actors/system/actor_node.hpp"
+#include "actors/system/cpu_limit.hpp"
 #include "actors/system/node_runner.hpp"
 #include "actors/system/state_loader.hpp"
 #include "actors/system/trial.hpp"
@@ -65,8 +66,7 @@ struct system_config : caf::actor_system_config {
 };
 
 unsigned workers_of(const monitoring::options& settings) {
-  return settings.workers != 0 ? settings.workers
-                               : std::max(2U, std::thread::hardware_concurrency()) - 1;
+  return settings.workers != 0 ? settings.workers : std::max(2U, usable_cpus()) - 1;
 }
 
 }  // namespace

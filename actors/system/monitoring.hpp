@@ -44,7 +44,7 @@ class monitoring {
  public:
   struct options {
     node_id self;
-    unsigned workers = 0;  ///< Of the scheduler; 0: one for each core but the check engine's.
+    unsigned workers = 0;  ///< Of the scheduler; 0: usable_cpus() but the check engine's.
     unsigned wheels = 2;
     /// With the engine, running and queued; beyond, slots have no data.
     size_t checks_in_flight_max = 40'000;

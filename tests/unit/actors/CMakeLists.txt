@@ -1,4 +1,4 @@
-foreach(folder gateway identity checks notify outage)
+foreach(folder gateway identity checks notify outage system)
   add_subdirectory(${folder})
 endforeach()
 statushive_tests(

@@ -1,0 +1,1 @@
+statushive_tests(unit/actors/system SUITES cpu_limit LINK actors_system)
