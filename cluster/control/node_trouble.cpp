@@ -29,6 +29,7 @@ std::string encode(const node_troubles& all) {
     told.set_remedy(one.remedy);
     told.set_is_blinding(one.is_blinding);
     told.set_is_stalled(one.is_stalled);
+    told.set_is_about_absence(one.is_about_absence);
   }
   return message.SerializeAsString();
 }
@@ -43,7 +44,8 @@ result<node_troubles> decode_node_troubles(std::string_view bytes) {
   for (const auto& told : message.troubles()) {
     if (told.what().size() > text_bytes_max || told.remedy().size() > text_bytes_max)
       return corrupt("a node's troubles");
-    all.push_back({told.what(), told.remedy(), told.is_blinding(), told.is_stalled()});
+    all.push_back({told.what(), told.remedy(), told.is_blinding(), told.is_stalled(),
+                   told.is_about_absence()});
   }
   return all;
 }

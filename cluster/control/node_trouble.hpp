@@ -16,6 +16,8 @@ struct node_trouble {
   /// The node makes no progress: it is not ready, and others take its shards as if it were gone.
   /// Set together with `is_blinding`, which is all that a leader below feature level 9 reads.
   bool is_stalled = false;
+  /// Seen by another node, and explains why this one is not connected.
+  bool is_about_absence = false;
   friend bool operator==(const node_trouble&, const node_trouble&) = default;
 };
 using node_troubles = std::vector<node_trouble>;

@@ -149,6 +149,10 @@ void exchange::guest_asked(uint64_t guest, std::string request) {
   if (state_->others.on_guest) state_->others.on_guest(guest, std::move(request));
 }
 
+void exchange::peer_asked(uint64_t guest, const std::string& request, const std::string& binding) {
+  if (state_->others.on_peer) state_->others.on_peer(guest, request, binding);
+}
+
 void exchange::disowned(node_id by) {
   if (state_->others.on_disowned) state_->others.on_disowned(by);
 }

@@ -47,6 +47,8 @@ class exchange final : public message_port, public link_listener {
     std::function<void(uint64_t guest, std::string request)> on_guest;
     std::function<void(node_id by)> on_disowned;
     std::function<void(const std::string& line)> log;
+    std::function<void(uint64_t guest, const std::string& request, const std::string& binding)>
+        on_peer = {};
   };
   explicit exchange(hooks others);
   ~exchange() override;
@@ -70,6 +72,7 @@ class exchange final : public message_port, public link_listener {
   void received(const message_origin& from, link_stream on, std::string bytes) override;
   void writable(node_id peer, link_stream on) override;
   void guest_asked(uint64_t guest, std::string request) override;
+  void peer_asked(uint64_t guest, const std::string& request, const std::string& binding) override;
   void disowned(node_id by) override;
   void log(const std::string& line) override;
 

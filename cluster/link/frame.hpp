@@ -18,7 +18,8 @@ namespace statushive::cluster {
 // Members offer and choose the ALPN protocol `statushive-link`, show each other certificates, and
 // begin with hello and welcome. Whoever dials with `statushive-join` instead is a guest: it needs
 // no certificate, sends one guest_request, and gets one guest_answer, or a bye that says why not;
-// then the connection ends.
+// then the connection ends. A guest that sends a peer_request instead proves within it who it is,
+// bound to this connection (cluster/peers).
 
 /// On the wire; never renumber.
 enum class frame_kind : uint8_t {
@@ -31,6 +32,7 @@ enum class frame_kind : uint8_t {
   bye = 7,     ///< pb::LinkFarewell. The connection ends.
   guest_request = 8,
   guest_answer = 9,
+  peer_request = 10,  ///< Answered with a guest_answer.
 };
 
 struct frame_header {

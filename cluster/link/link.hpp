@@ -76,6 +76,10 @@ class link_listener {
   virtual void writable(node_id peer, link_stream on) = 0;
   /// A node that is no member yet asks to be admitted; the answer goes to link::answer_guest.
   virtual void guest_asked(uint64_t guest, std::string request) = 0;
+  /// The same for a peer_request (frame.hpp), with the channel binding of its connection. Whoever
+  /// does not answer lets the guest time out.
+  virtual void peer_asked(uint64_t /*guest*/, const std::string& /*request*/,
+                          const std::string& /*binding*/) {}
   /// A member says that this node is none any more, which is final. May come again.
   virtual void disowned(node_id by) = 0;
   /// Connections that failed, with the reason; few a minute for each peer or address.
@@ -119,6 +123,8 @@ class link {
     std::string duplicate_at = {};
     /// The peer refuses this process, because it is connected to another one with this identity.
     bool refuses_as_duplicate = false;
+    /// At the latest try, a node with another authority answered at the peer's address.
+    bool is_displaced = false;
     static const figure_rows<peer_statistics> figures;
   };
   [[nodiscard]] virtual std::vector<peer_statistics> peers() const = 0;
@@ -130,6 +136,7 @@ class link {
     uint64_t guests = 0;         ///< That asked.
     uint64_t strangers = 0;      ///< Accepted, and not known yet.
     uint64_t strangers_max = 0;  ///< At most so many are kept.
+    uint64_t foreign = 0;        ///< Of the refused ones: members of another cluster.
     static const figure_rows<statistics> figures;
   };
   [[nodiscard]] virtual statistics counters() const = 0;

@@ -65,6 +65,7 @@ link::peer_statistics peer_channel::statistics() const {
   now.refused = refused_;
   now.duplicate_at = duplicate_at_;
   now.refuses_as_duplicate = refuses_as_duplicate_;
+  now.is_displaced = is_displaced_ && !is_up_;
   for (size_t i = 0; i < link_streams; ++i)
     now.outstanding_bytes[i] = lanes_[i].outstanding;
   return now;

@@ -52,6 +52,7 @@ class peer_channel {
   /// For the fields of the same names in statistics().
   void set_duplicate_at(std::string address);
   void set_refuses_as_duplicate(bool does);
+  void set_displaced(bool is) { is_displaced_ = is; }
 
  private:
   struct lane {
@@ -70,6 +71,7 @@ class peer_channel {
   const node_id peer_;
   std::atomic<steady_time::rep> last_heard_{0};
   std::atomic<int64_t> round_trip_us_{0};
+  std::atomic<bool> is_displaced_{false};
 
   mutable std::mutex mutex_;
   bool is_up_ = false;

@@ -55,7 +55,8 @@ std::vector<std::string> peer_directory::state::names() const {
 void peer_directory::state::tell() {
   std::vector<peer_address> peers;
   for (const auto& member : members_) {
-    auto& peer = peers.emplace_back(peer_address{member.id, {}});
+    const auto before = std::ranges::find(peers, member.id, &peer_address::id);
+    auto& peer = before != peers.end() ? *before : peers.emplace_back(peer_address{member.id, {}});
     const auto at = endpoint::parse(member.address);
     if (!at) continue;
     if (ip_address::parse(at->host)) {

@@ -37,8 +37,8 @@ class peer_directory {
   peer_directory(const peer_directory&) = delete;
   peer_directory& operator=(const peer_directory&) = delete;
 
-  /// All other members (this node may be among them). Addresses without names reach the link before
-  /// this returns.
+  /// All other members (this node may be among them), once for each address to try. Addresses
+  /// without names reach the link before this returns.
   void set_members(std::vector<member_address> members);
   /// The link is not called any more when this returns. Does not wait for a name server.
   /// Idempotent.

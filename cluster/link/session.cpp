@@ -128,6 +128,7 @@ bool session::take(const frame_header& header, std::string_view body, steady_tim
     case frame_kind::hello:
     case frame_kind::welcome:
     case frame_kind::guest_request:
+    case frame_kind::peer_request:
     case frame_kind::guest_answer:
       return finish(down_reason::protocol_error, "a frame out of place");
   }
@@ -135,7 +136,12 @@ bool session::take(const frame_header& header, std::string_view body, steady_tim
 }
 
 bool session::take_from_stranger(frame_kind kind, std::string_view body) {
-  if (stage_ == stage::guest_speaks && kind == frame_kind::guest_request) {
+  const bool is_request = kind == frame_kind::guest_request || kind == frame_kind::peer_request;
+  if (stage_ == stage::guest_speaks && is_request) {
+    if (kind == frame_kind::peer_request) {
+      peer_binding_ = tls_.channel_binding();
+      if (peer_binding_.empty()) return finish(down_reason::protocol_error, "TLS exports no key");
+    }
     stage_ = stage::guest_waits;
     since_ = last_heard_;
     const auto refusal = owner_.guest_asked(*this, std::string(body));

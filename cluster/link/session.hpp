@@ -87,6 +87,10 @@ class session {
   [[nodiscard]] bool is_waiting_guest() const { return stage_ == stage::guest_waits; }
   [[nodiscard]] const std::optional<node_id>& expected() const { return expected_; }
   [[nodiscard]] uint64_t number() const { return number_; }
+  /// tls_stream::channel_binding if the guest has sent a peer_request, else empty.
+  [[nodiscard]] const std::string& peer_binding() const { return peer_binding_; }
+  /// tls_stream::is_foreign
+  [[nodiscard]] bool is_foreign() const { return tls_.is_foreign(); }
   /// Of the peer, once it was admitted.
   [[nodiscard]] const std::shared_ptr<peer_channel>& channel() const { return channel_; }
   [[nodiscard]] const greeting& peer() const { return peer_; }
@@ -122,6 +126,7 @@ class session {
   std::chrono::microseconds round_trip_{0};
   std::shared_ptr<peer_channel> channel_;
   greeting peer_;
+  std::string peer_binding_;
   std::string incoming_;  ///< Plain bytes that are no whole frame yet.
   std::string control_;   ///< Frames before all others.
   std::string outgoing_;

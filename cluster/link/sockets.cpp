@@ -35,10 +35,15 @@ int find(const endpoint& where, int flags, address_list& found) {
   return getaddrinfo(where.host.c_str(), std::to_string(where.port).c_str(), &hints, &found.first);
 }
 
-error cannot_listen(const endpoint& where, const std::string& why) {
+error cannot_listen(const endpoint& where, int problem) {
   return error(errc::failed_precondition, "cannot_listen",
-               "Cannot listen for other nodes at " + where.str() + ": " + why + ".")
-      .hinting("Choose a free port on an address of this machine.");
+               "Cannot listen for other nodes at " + where.str() + ": " + std::strerror(problem) +
+                   ".")
+      .hinting(problem == EADDRNOTAVAIL
+                   ? "If a router maps this address to the machine (NAT), advertise it with "
+                     "--cluster and add --cluster-listen 0.0.0.0:" +
+                         std::to_string(where.port) + "."
+                   : "Choose a free port on an address of this machine.");
 }
 
 /// Many systems know their own name as a loopback address, where no other node would find them.
@@ -76,10 +81,6 @@ uint16_t port_of(int descriptor) {
 result<listening_socket> listen_at(const endpoint& where) {
   std::vector<std::string> hosts{where.host};
   if (is_name(where.host)) hosts = {"::", "0.0.0.0"};
-  address_list named;
-  if (const auto failure = find(where, AI_PASSIVE, named); failure != 0) {
-    return cannot_listen(where, gai_strerror(failure));
-  }
   int problem = EADDRNOTAVAIL;
   for (const auto& host : hosts) {
     address_list found;
@@ -91,7 +92,7 @@ result<listening_socket> listen_at(const endpoint& where) {
       problem = errno;
     }
   }
-  return cannot_listen(where, std::strerror(problem));
+  return cannot_listen(where, problem);
 }
 
 std::optional<int> connect_to(const endpoint& where) {

@@ -9,8 +9,8 @@
 namespace statushive::cluster {
 
 /// A TCP socket that listens, owned by the caller, and where. With a name it listens on all
-/// addresses, with an address or `localhost` there alone; port 0 is any free one. Blocks while a
-/// name is resolved. Errors: failed_precondition `cannot_listen`.
+/// addresses, with an address or `localhost` there alone; port 0 is any free one. The name need not
+/// resolve. Errors: failed_precondition `cannot_listen`.
 struct listening_socket {
   int descriptor = -1;
   endpoint address;  ///< With the host as it was asked for.

@@ -16,7 +16,8 @@ namespace statushive::cluster {
 namespace {
 
 result<tls_context> load_context(const link_options& options, timestamp now) {
-  const auto credentials = load_credentials(options.credentials_path);
+  const auto credentials = options.credentials ? result<node_credentials>(*options.credentials)
+                                               : load_credentials(options.credentials_path);
   if (!credentials) return credentials.failure();
   const auto usable = check(*credentials, options.cluster, options.node, now);
   if (!usable) return usable.failure();
@@ -52,7 +53,7 @@ class broker_link final : public link {
     self.incarnation = options.incarnation;
     std::random_device entropy;
     self.process = std::uniform_int_distribution<uint64_t>(1)(entropy);
-    self.address = endpoint{options.listen.host, address_.port}.str();
+    self.address = options.advertised.value_or(address_).str();
     link_broker::start start;
     start.make_switchboard = [=, this, first = std::move(context), &listener](wires& sockets,
                                                                               steady_time now) {
@@ -111,7 +112,8 @@ class broker_link final : public link {
   }
   statistics counters() const override {
     return {counters_.accepted, counters_.refused,   counters_.dialled,
-            counters_.guests,   counters_.strangers, switchboard::strangers_max};
+            counters_.guests,   counters_.strangers, switchboard::strangers_max,
+            counters_.foreign};
   }
   endpoint address() const override { return address_; }
 

@@ -2,8 +2,10 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 
+#include "cluster/certificates/node_credentials.hpp"
 #include "cluster/link/link.hpp"
 #include "cluster/link/session.hpp"
 #include "proto/model/command.hpp"
@@ -21,7 +23,10 @@ struct link_options {
   uint32_t feature_level = statushive::feature_level;
   /// PEM, as write_pem writes it (cluster/certificates): key, certificate, authority.
   std::string credentials_path;
+  /// In place of that file, for a node that has none yet.
+  std::optional<node_credentials> credentials;
   endpoint listen;  ///< Port 0: any free one, see link::address().
+  std::optional<endpoint> advertised;  ///< Where others reach it, if that is not where it listens.
   link_timing timing;
 };
 

@@ -157,6 +157,8 @@ void switchboard::forget(connections::iterator at, const session::ending& end, w
     if (was_up) from.lost_at = now_;
     if (was_dialling) from.dialling.reset();
     if (was_dialling) ++from.failed_dials;
+    if (const auto channel = around_.peers.find(id); channel && (was_up || was_dialling))
+      channel->set_displaced(of.talk->is_foreign());
     if (was_up || was_dialling) put_off(id, from);
   }
   if (why.heard == farewell_reason::duplicate) {
@@ -189,15 +191,18 @@ void switchboard::report(const connection& of, const session::ending& end) {
   if (!talk.expected()) {
     if (end.is_served_guest) return;
     ++around_.counters.refused;
+    if (talk.is_foreign()) ++around_.counters.foreign;
     return log(of.remote.substr(0, of.remote.rfind(':')),
-               "A connection from " + of.remote + " was refused: " + end.text + ".");
+               "A connection from " + of.remote + " was refused: " + end.text +
+                   (talk.is_foreign() ? "; it is a node of another cluster." : "."));
   }
   // The other one of the pair dials, and reports what is wrong.
   const bool is_about_us =
       end.heard == farewell_reason::removed || end.heard == farewell_reason::duplicate;
-  if (!dials(*talk.expected()) && !is_about_us) return;
-  log(talk.expected()->str(), "Node " + talk.expected()->str() + " at " + of.remote +
-                                  " was not reached: " + end.text + ".");
+  if (!dials(*talk.expected()) && !is_about_us && !talk.is_foreign()) return;
+  log(talk.expected()->str(),
+      "Node " + talk.expected()->str() + " at " + of.remote + " was not reached: " + end.text +
+          (talk.is_foreign() ? "; a node of another cluster or without data answers there." : "."));
 }
 
 void switchboard::log(const std::string& subject, std::string line) {
@@ -423,8 +428,15 @@ std::optional<farewell> switchboard::guest_asked(session& by, std::string reques
   const auto waiting = std::count_if(connections_.begin(), connections_.end(), [](const auto& row) {
     return row.second.talk->is_waiting_guest();
   });
-  if (static_cast<size_t>(waiting) > guests_max || guest_credit_ < price) {
+  // Peers ask again and again. Without a proof they are answered at once, and cost the cluster
+  // nothing.
+  const bool is_peer = !by.peer_binding().empty();
+  if (static_cast<size_t>(waiting) > guests_max || (!is_peer && guest_credit_ < price)) {
     return farewell{farewell_reason::refused, "too many nodes ask to join; try again later"};
+  }
+  if (is_peer) {
+    around_.listener.peer_asked(by.number(), request, by.peer_binding());
+    return std::nullopt;
   }
   guest_credit_ -= price;
   ++around_.counters.guests;

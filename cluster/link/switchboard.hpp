@@ -61,6 +61,7 @@ struct switchboard_counters {
   std::atomic<uint64_t> dialled{0};
   std::atomic<uint64_t> guests{0};
   std::atomic<uint64_t> strangers{0};
+  std::atomic<uint64_t> foreign{0};
 };
 
 /// All connections of a node: who dials whom and when, who is let in, which connection of a peer

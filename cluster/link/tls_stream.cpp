@@ -41,6 +41,13 @@ int choose_protocol(SSL* ssl, const unsigned char** chosen, unsigned char* chose
   return choose(guest_protocol);
 }
 
+std::string_view chosen_protocol(const SSL* ssl) {
+  const unsigned char* chosen = nullptr;
+  unsigned size = 0;
+  SSL_get0_alpn_selected(ssl, &chosen, &size);
+  return {reinterpret_cast<const char*>(chosen), size};
+}
+
 bool configure(SSL_CTX* context, const node_credentials& credentials) {
   const auto certificate = parse_certificate(credentials.certificate);
   const auto authority = parse_certificate(credentials.authority);
@@ -100,6 +107,11 @@ bool tls_stream::is_waiting(int returned) {
 
 void tls_stream::fail(int reason) {
   const auto verified = SSL_get_verify_result(ssl_);
+  // Nodes send their authority's certificate along. Whoever dials judges first, so the other end
+  // only gets its alert.
+  is_foreign_ = verified == X509_V_ERR_SELF_SIGNED_CERT_IN_CHAIN ||
+                (ERR_GET_REASON(ERR_peek_last_error()) == SSL_R_TLSV1_ALERT_UNKNOWN_CA &&
+                 chosen_protocol(ssl_) == member_protocol);
   if (reason == SSL_ERROR_ZERO_RETURN) {
     failure_ = "closed by the peer";
   } else if (verified != X509_V_OK) {
@@ -160,10 +172,17 @@ void tls_stream::take_output(std::vector<char>& out) {
 }
 
 bool tls_stream::is_guest() const {
-  const unsigned char* chosen = nullptr;
-  unsigned size = 0;
-  SSL_get0_alpn_selected(ssl_, &chosen, &size);
-  return std::string_view(reinterpret_cast<const char*>(chosen), size) == guest_protocol;
+  return chosen_protocol(ssl_) == guest_protocol;
+}
+
+std::string tls_stream::channel_binding() const {
+  constexpr std::string_view label = "EXPORTER-Channel-Binding";
+  std::string binding(32, '\0');
+  ERR_clear_error();
+  const auto exported =
+      SSL_export_keying_material(ssl_, reinterpret_cast<unsigned char*>(binding.data()),
+                                 binding.size(), label.data(), label.size(), nullptr, 0, 1);
+  return exported == 1 ? binding : std::string();
 }
 
 bool tls_stream::is_peer(const cluster_id& cluster, node_id node) const {

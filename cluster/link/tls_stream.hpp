@@ -48,7 +48,12 @@ class tls_stream {
   [[nodiscard]] bool is_guest() const;
   /// Whether the peer showed a valid certificate, and this name is in it.
   [[nodiscard]] bool is_peer(const cluster_id& cluster, node_id node) const;
+  /// 32 bytes that only the two ends of this connection know (RFC 9266); empty if OpenSSL fails.
+  /// REQUIRES: is_established()
+  [[nodiscard]] std::string channel_binding() const;
   [[nodiscard]] const std::string& failure() const { return failure_; }
+  /// Whether the failure is that the two ends have different authorities. Anybody can cause it.
+  [[nodiscard]] bool is_foreign() const { return is_foreign_; }
 
  private:
   [[nodiscard]] bool shake_hands();
@@ -63,6 +68,7 @@ class tls_stream {
   const uint64_t records_per_key_;
   uint64_t records_ = 0;  ///< With the present key.
   bool is_established_ = false;
+  bool is_foreign_ = false;
   std::string failure_;
 };
 

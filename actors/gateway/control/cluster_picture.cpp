@@ -136,6 +136,13 @@ void cluster_picture::judge_members(cluster_health& into) const {
     into.reasons.push_back(
         "member " + name +
         (one.last_seen ? " unreachable for " + span_text(*one.last_seen) : " not heard of yet"));
+    if (const auto* seen = sight_of(one.member.id)) {
+      for (const auto& trouble : seen->troubles) {
+        if (!trouble.is_about_absence) continue;
+        into.reasons.push_back(name + ' ' + trouble.what);
+        if (into.next_step.empty()) into.next_step = trouble.remedy;
+      }
+    }
     if (!into.next_step.empty()) continue;
     into.next_step =
         "look at " + name + "'s log, or `statushivectl member remove " + one.member.id.str() + "`";
