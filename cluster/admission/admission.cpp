@@ -10,6 +10,7 @@
 #include "cluster/admission/join_messages.hpp"
 #include "cluster/certificates/certificate_authority.hpp"
 #include "cluster/certificates/join_token_text.hpp"
+#include "proto/vocabulary/text.hpp"
 #include "storage/store/cluster/cluster_store.hpp"
 #include "storage/store/cluster/join_token_store.hpp"
 #include "storage/store/cluster/member_store.hpp"
@@ -42,8 +43,15 @@ class admission::desk : public std::enable_shared_from_this<desk> {
  public:
   explicit desk(parts around) : around_(std::move(around)) {}
 
+  using reply = std::function<void(std::string)>;
+  enum class credential : uint8_t { token, cluster_secret };
+
+  [[nodiscard]] reply reply_to(uint64_t guest) const {
+    return [answer = around_.answer, guest](std::string bytes) { answer(guest, std::move(bytes)); };
+  }
+
   /// False when it has told the guest to come again.
-  bool has_room_for(uint64_t guest) {
+  bool has_room_for(const reply& answer) {
     {
       const std::lock_guard lock(mutex_);
       if (is_stopping_) return false;
@@ -53,22 +61,22 @@ class admission::desk : public std::enable_shared_from_this<desk> {
       }
       ++counters_.put_off;
     }
-    around_.answer(guest, encode(result<join_admission>(
-                              busy("queue_full", "many nodes are joining at this moment"))));
+    answer(encode(
+        result<join_admission>(busy("queue_full", "many nodes are joining at this moment"))));
     return false;
   }
 
   [[nodiscard]] steady_time deadline() const { return around_.time.steady_now() + patience; }
 
-  void serve(uint64_t guest, std::string& request, steady_time until) {
+  void serve(const reply& answer, std::string& request, credential shown, steady_time until) {
     {
       const std::lock_guard lock(mutex_);
       --counters_.waiting;
       if (is_stopping_) return;
     }
-    const auto outcome = admit(request, until);
+    const auto outcome = admit(request, shown, until);
     OPENSSL_cleanse(request.data(), request.size());
-    if (count(outcome)) around_.answer(guest, encode(outcome));
+    if (count(outcome)) answer(encode(outcome));
   }
 
   void stop() {
@@ -111,13 +119,13 @@ class admission::desk : public std::enable_shared_from_this<desk> {
     return std::exchange(*answered, std::nullopt);
   }
 
-  result<join_admission> admit(const std::string& bytes, steady_time until) {
+  result<join_admission> admit(const std::string& bytes, credential shown, steady_time until) {
     const auto asked = decode_join_request(bytes);
     if (!asked || asked->joining.id.value() <= 1) {
       return error(errc::invalid_argument, "invalid_join_request",
                    "the request to join does not decode");
     }
-    auto outcome = admit(*asked, until);
+    auto outcome = admit(*asked, shown, until);
     if (around_.log) {
       const auto who = "node " + asked->joining.id.str();
       around_.log(outcome ? who + " has joined the cluster"
@@ -126,23 +134,87 @@ class admission::desk : public std::enable_shared_from_this<desk> {
     return outcome;
   }
 
-  result<join_admission> admit(const join_request& asked, steady_time until) {
+  result<join_admission> admit(const join_request& asked, credential shown, steady_time until) {
     // The token may have been made on another node a moment ago.
     const auto read = await<result<void>>(
         until, [&](auto done) { around_.control.read_barrier(std::move(done)); });
     if (!read) return late();
     if (!*read) return read->failure();
+    if (shown == credential::cluster_secret) return admit_peer(asked, until);
     if (auto known = check_token(asked); !known) return known.failure();
     // Before the token is used up: a request that cannot be signed is no reason to lose it.
     auto prepared = prepare(asked);
     if (!prepared) return prepared;
 
-    const auto change = admission_command(asked);
-    const auto admitted = await<command_result>(
-        until, [&](auto done) { around_.control.propose(change, std::move(done)); });
-    if (!admitted) return late();
-    if (!*admitted) return admitted->failure();
+    if (auto admitted = commit(admission_of(asked), until); !admitted) return admitted.failure();
     return prepared;
+  }
+
+  /// Uses a token of its own, so that the log has no command that older members do not know. The
+  /// peer gets its certificate only after the last step, and asks again if one fails.
+  result<join_admission> admit_peer(join_request asked, steady_time until) {
+    auto prepared = prepare(asked);
+    if (!prepared) return prepared;
+    const auto replaced = predecessors_of(asked.joining);
+    if (!replaced) return replaced.failure();
+
+    const auto now = around_.time.now();
+    asked.token = join_token_id::make(now, around_.random);
+    asked.secret = random_bytes(32, around_.random);
+    auto admitting = admission_of(asked);
+    if (!replaced->empty()) admitting.member.role = replaced->front().role;
+    std::vector<command_body> steps;
+    steps.emplace_back(
+        create_join_token{{asked.token, admitting.secret_hash, now + join_token_life_min}});
+    steps.emplace_back(std::move(admitting));
+    // The newcomer has an id of its own and starts without a vote: it never speaks for the member
+    // that lost its log. The leader takes that one's vote when a majority can do without it.
+    for (const auto& old : *replaced)
+      steps.emplace_back(update_member{old.id, {member_role::leaving, std::nullopt}});
+    for (auto& step : steps) {
+      if (auto done = commit(std::move(step), until); !done) return done.failure();
+    }
+    for (const auto& old : *replaced) {
+      if (!around_.log) break;
+      around_.log("node " + asked.joining.id.str() + " replaces " + old.name + " (" + old.id.str() +
+                  "), which had the address " + old.address);
+    }
+    return prepared;
+  }
+
+  /// The members that have the address of one that joins. Errors: one of them is not gone.
+  result<std::vector<member>> predecessors_of(const member& joining) const {
+    auto members = list_members(around_.control.view());
+    if (!members) return members;
+    std::erase_if(*members, [&](const member& one) {
+      return one.id == joining.id || one.role == member_role::leaving ||
+             ascii_lower(one.address) != ascii_lower(joining.address);
+    });
+    for (const auto& old : *members) {
+      const auto gone = around_.check_gone ? around_.check_gone(old, joining.id)
+                                           : busy("address_taken", "it cannot be replaced");
+      if (gone) continue;
+      return busy("address_taken", "the member " + old.name + " (" + old.id.str() +
+                                       ") has the address " + old.address + ", and " +
+                                       gone.failure().message())
+          .hinting("give this node an address of its own, or `statushivectl member remove " +
+                   old.id.str() + "`");
+    }
+    return members;
+  }
+
+  result<void> commit(command_body body, steady_time until) {
+    const auto now = around_.time.now();
+    command change;
+    change.request = request_id::make(now, around_.random);
+    change.actor.node = around_.self;
+    change.proposed_at = now;
+    change.body = std::move(body);
+    const auto outcome = await<command_result>(
+        until, [&](auto done) { around_.control.propose(change, std::move(done)); });
+    if (!outcome) return late();
+    if (!*outcome) return outcome->failure();
+    return {};
   }
 
   /// Keeps strangers from filling the log with commands; the last word is that of `apply`.
@@ -196,17 +268,11 @@ class admission::desk : public std::enable_shared_from_this<desk> {
     return busy("no_address", "the members have not announced their addresses yet");
   }
 
-  command admission_command(const join_request& asked) const {
-    const auto now = around_.time.now();
+  static admit_member admission_of(const join_request& asked) {
     admit_member body{asked.joining, asked.token, hash_of_join_secret(asked.secret)};
     body.member.role = member_role::voter;
     body.member.is_draining = false;
-    command change;
-    change.request = request_id::make(now, around_.random);
-    change.actor.node = around_.self;
-    change.proposed_at = now;
-    change.body = std::move(body);
-    return change;
+    return body;
   }
 
   const parts around_;
@@ -223,9 +289,20 @@ admission::~admission() {
 }
 
 void admission::ask(uint64_t guest, std::string request) {
-  if (!desk_->has_room_for(guest)) return;
-  worker_.post([desk = desk_, guest, request = std::move(request),
-                until = desk_->deadline()]() mutable { desk->serve(guest, request, until); });
+  auto answer = desk_->reply_to(guest);
+  if (!desk_->has_room_for(answer)) return;
+  worker_.post([at = desk_, answer = std::move(answer), request = std::move(request),
+                until = desk_->deadline()]() mutable {
+    at->serve(answer, request, desk::credential::token, until);
+  });
+}
+
+void admission::ask_as_peer(std::string request, std::function<void(std::string)> answer) {
+  if (!desk_->has_room_for(answer)) return;
+  worker_.post([at = desk_, answer = std::move(answer), request = std::move(request),
+                until = desk_->deadline()]() mutable {
+    at->serve(answer, request, desk::credential::cluster_secret, until);
+  });
 }
 
 void admission::stop() {

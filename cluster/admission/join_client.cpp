@@ -4,8 +4,10 @@
 #include <array>
 #include <cerrno>
 #include <cstring>
+#include <future>
 #include <memory>
 #include <optional>
+#include <thread>
 #include <utility>
 #include <vector>
 
@@ -28,6 +30,7 @@ namespace {
 using std::chrono::milliseconds;
 
 constexpr size_t addresses_max = 16;
+constexpr milliseconds cancel_look{100};
 
 error unreachable(const std::string& why) {
   return {errc::unavailable, "member_unreachable", why};
@@ -65,8 +68,8 @@ int check_member(X509_STORE_CTX* shown, void* check) {
   return decides.refusal ? 0 : 1;
 }
 
-/// `check` outlives the context.
-result<tls_context> make_guest_context(member_check& check) {
+/// `check` outlives the context; null takes any certificate.
+result<tls_context> make_guest_context(member_check* check) {
   ERR_clear_error();
   tls_context context(SSL_CTX_new(TLS_client_method()), SSL_CTX_free);
   const auto protocols = static_cast<char>(guest_protocol.size()) + std::string(guest_protocol);
@@ -76,15 +79,18 @@ result<tls_context> make_guest_context(member_check& check) {
                               static_cast<unsigned>(protocols.size())) != 0) {
     return openssl_failure("the TLS context");
   }
+  if (check == nullptr) return context;
   SSL_CTX_set_verify(context.get(), SSL_VERIFY_PEER, nullptr);
-  SSL_CTX_set_cert_verify_callback(context.get(), check_member, &check);
+  SSL_CTX_set_cert_verify_callback(context.get(), check_member, check);
   return context;
 }
 
 /// A TCP connection whose every call ends by a deadline. Errors: `member_unreachable`.
 class timed_socket {
  public:
-  timed_socket(const clock& time, steady_time deadline) : time_(time), deadline_(deadline) {}
+  /// `is_cancelled` may be null.
+  timed_socket(const clock& time, steady_time deadline, const std::atomic<bool>* is_cancelled)
+      : time_(time), deadline_(deadline), is_cancelled_(is_cancelled) {}
   ~timed_socket() {
     if (fd_ >= 0) ::close(fd_);
   }
@@ -137,8 +143,10 @@ class timed_socket {
     for (;;) {
       const auto left = std::chrono::ceil<milliseconds>(deadline_ - time_.steady_now()).count();
       if (left <= 0) return unreachable("it did not answer in time");
+      if (is_cancelled_ != nullptr && *is_cancelled_) return unreachable("this node is stopping");
       pollfd ready{fd_, what, 0};
-      const int count = ::poll(&ready, 1, static_cast<int>(std::min<int64_t>(left, 60'000)));
+      const int count =
+          ::poll(&ready, 1, static_cast<int>(std::min<int64_t>(left, cancel_look.count())));
       if (count > 0) return {};
       if (count < 0 && errno != EINTR) return unreachable(std::strerror(errno));
     }
@@ -146,6 +154,7 @@ class timed_socket {
 
   const clock& time_;
   const steady_time deadline_;
+  const std::atomic<bool>* const is_cancelled_;
   int fd_ = -1;
   std::array<char, 16'384> block_{};
 };
@@ -167,8 +176,15 @@ result<std::optional<std::string>> read_answer(std::string_view received) {
   return unreachable(last_words ? last_words->text : "it refused the connection");
 }
 
+/// What a guest says, and to whom. All references outlive it.
+struct guest_errand {
+  member_check* check;  ///< Null: to anybody.
+  std::function<std::string(const tls_stream&)> frame;
+  const std::atomic<bool>* is_cancelled;
+};
+
 result<std::string> converse(timed_socket& socket, const tls_context& context,
-                             const member_check& check, std::string_view request) {
+                             const guest_errand& errand) {
   tls_stream tls(context, tls_stream::side::dials, std::numeric_limits<uint64_t>::max());
   std::vector<char> out;
   std::string received;
@@ -180,13 +196,13 @@ result<std::string> converse(timed_socket& socket, const tls_context& context,
     const auto bytes = socket.receive();
     if (!bytes) return bytes.failure();
     const bool is_alive = tls.read(*bytes, received);
-    if (check.refusal) return *check.refusal;
+    if (errand.check != nullptr && errand.check->refusal) return *errand.check->refusal;
     const auto answer = read_answer(received);
     if (!answer) return answer.failure();
     if (*answer) return **answer;
     if (!is_alive) return unreachable(tls.failure());
     if (!has_asked && tls.is_established()) {
-      if (!tls.write(make_frame(frame_kind::guest_request, request))) {
+      if (!tls.write(errand.frame(tls))) {
         return unreachable(tls.failure());
       }
       has_asked = true;
@@ -207,19 +223,25 @@ result<address_list> resolve(const endpoint& name) {
   return address_list(found, ::freeaddrinfo);
 }
 
-}  // namespace
+/// The system's resolver cannot be interrupted, so a thread is left behind in it.
+result<address_list> resolve(const endpoint& name, const std::atomic<bool>& is_cancelled) {
+  if (ip_address::parse(name.host)) return resolve(name);
+  std::packaged_task<result<address_list>()> lookup([name] { return resolve(name); });
+  auto found = lookup.get_future();
+  std::thread(std::move(lookup)).detach();
+  while (found.wait_for(cancel_look) != std::future_status::ready) {
+    if (is_cancelled) return unreachable("this node is stopping");
+  }
+  return found.get();
+}
 
-result<std::string> ask_as_guest(const join_target& whom, std::string_view request,
-                                 milliseconds patience, const clock& time) {
-  const auto deadline = time.steady_now() + patience;
-  const auto found = resolve(whom.address);
-  if (!found) return found.failure();
-  member_check check{whom.fingerprint, time.now(), {}};
-  const auto context = make_guest_context(check);
+result<std::string> ask_each(const address_list& found, const guest_errand& errand,
+                             steady_time deadline, const clock& time) {
+  const auto context = make_guest_context(errand.check);
   if (!context) return context.failure();
 
   std::vector<const addrinfo*> addresses;
-  for (const auto* one = found->get(); one != nullptr && addresses.size() < addresses_max;
+  for (const auto* one = found.get(); one != nullptr && addresses.size() < addresses_max;
        one = one->ai_next) {
     addresses.push_back(one);
   }
@@ -228,13 +250,38 @@ result<std::string> ask_as_guest(const join_target& whom, std::string_view reque
     // Each gets its part of what is left, so that one that swallows packets does not hide the next.
     const auto now = time.steady_now();
     const auto part = (deadline - now) / static_cast<int64_t>(addresses.size() - i);
-    timed_socket socket(time, now + part);
+    timed_socket socket(time, now + part, errand.is_cancelled);
     const auto connected = socket.connect(*addresses[i]);
-    outcome = connected ? converse(socket, *context, check, request)
+    outcome = connected ? converse(socket, *context, errand)
                         : result<std::string>(connected.failure());
     if (outcome || outcome.failure().code() != errc::unavailable) return outcome;
   }
   return outcome;
+}
+
+}  // namespace
+
+result<std::string> ask_as_guest(const join_target& whom, std::string_view request,
+                                 milliseconds patience, const clock& time) {
+  const auto deadline = time.steady_now() + patience;
+  const auto found = resolve(whom.address);
+  if (!found) return found.failure();
+  member_check check{whom.fingerprint, time.now(), {}};
+  const auto frame = [&](const tls_stream&) {
+    return make_frame(frame_kind::guest_request, request);
+  };
+  return ask_each(*found, {&check, frame, nullptr}, deadline, time);
+}
+
+result<std::string> ask_as_peer(const endpoint& address, const bound_request& request,
+                                milliseconds patience, const std::atomic<bool>& is_cancelled,
+                                const clock& time) {
+  const auto found = resolve(address, is_cancelled);
+  if (!found) return found.failure();
+  const auto frame = [&](const tls_stream& tls) {
+    return make_frame(frame_kind::peer_request, request(tls.channel_binding()));
+  };
+  return ask_each(*found, {nullptr, frame, &is_cancelled}, time.steady_now() + patience, time);
 }
 
 }  // namespace statushive::cluster

@@ -1,6 +1,8 @@
 #pragma once
 
+#include <atomic>
 #include <chrono>
+#include <functional>
 #include <string>
 #include <string_view>
 
@@ -24,5 +26,16 @@ struct join_target {
 [[nodiscard]] result<std::string> ask_as_guest(const join_target& whom, std::string_view request,
                                                std::chrono::milliseconds patience,
                                                const clock& time);
+
+/// Makes a request for the connection that has this channel binding.
+using bound_request = std::function<std::string(const std::string& binding)>;
+
+/// The same with a peer_request, to whoever answers at the address: no certificate is checked, so
+/// request and answer must prove themselves, by the binding of the latest call of `request`. Ends
+/// within a tenth of a second once `is_cancelled` is set. Errors: unavailable `member_unreachable`.
+[[nodiscard]] result<std::string> ask_as_peer(const endpoint& address, const bound_request& request,
+                                              std::chrono::milliseconds patience,
+                                              const std::atomic<bool>& is_cancelled,
+                                              const clock& time);
 
 }  // namespace statushive::cluster

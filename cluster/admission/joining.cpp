@@ -102,4 +102,22 @@ result<void> join_cluster(data_directory& directory, const join_options& options
   return kept;
 }
 
+result<void> join_as_peer(data_directory& directory, const member& self, const trusted_member& ask,
+                          const clock& time) {
+  auto made = make_key_request();
+  if (!made) return made.failure();
+  const auto answer = ask(encode(join_request{{}, {}, made->signing_request, self}));
+  if (!answer) return answer.failure();
+  auto admission = decode_join_answer(*answer);
+  if (!admission) return admission.failure();
+
+  const auto& authority = admission->authority.certificate;
+  const node_credentials credentials{std::move(made->private_key), admission->certificate,
+                                     authority};
+  auto kept = verify(*admission, credentials, fingerprint_of(authority), self.id, time.now());
+  if (kept) kept = keep(directory, *admission, credentials);
+  OPENSSL_cleanse(admission->cluster_key.data(), admission->cluster_key.size());
+  return kept;
+}
+
 }  // namespace statushive::cluster

@@ -32,4 +32,12 @@ struct join_options {
 [[nodiscard]] result<void> join_cluster(data_directory& directory, const join_options& options,
                                         const clock& time);
 
+/// Brings a request to a member that has proved to know the cluster secret, and gives its answer.
+using trusted_member = std::function<result<std::string>(const std::string& request)>;
+
+/// One attempt of the same without a token. Errors: those of `ask`, the member's refusal,
+/// corruption; failed_precondition `data_dir_unwritable`.
+[[nodiscard]] result<void> join_as_peer(data_directory& directory, const member& self,
+                                        const trusted_member& ask, const clock& time);
+
 }  // namespace statushive::cluster

@@ -15,6 +15,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "cluster/identity/local_access.hpp"
+
 namespace statushive::cluster {
 namespace {
 
@@ -27,6 +29,7 @@ constexpr const char* restore_file = "restore.unfinished";
 /// There while a node has not joined its cluster yet: its node id, with which it asks.
 constexpr const char* join_file = "join.unfinished";
 constexpr const char* lock_file = "LOCK";
+constexpr const char* certificates_folder = "tls";
 
 error refused(std::string reason, std::string sentence) {
   return {errc::failed_precondition, std::move(reason), std::move(sentence)};
@@ -86,14 +89,19 @@ int make_directory(const fs::path& path) {
   return sync_directory(parent.string()) ? 0 : errno;
 }
 
-/// A missing directory is as good as an empty one; so is one that was only ever locked.
+/// A missing directory is as good as an empty one; so is a new volume, and one in which a node has
+/// only waited for its peers.
 result<void> check_empty(const std::string& path) {
   std::error_code failure;
   for (fs::directory_iterator entry(path, failure), end; !failure && entry != end;
        entry.increment(failure)) {
-    if (entry->path().filename() == lock_file) continue;
+    const auto name = entry->path().filename();
+    if (name == lock_file || name == "lost+found" || name == join_file ||
+        name == local_access::file) {
+      continue;
+    }
     return refused("data_dir_not_empty", "the directory " + path + " is not empty: there is " +
-                                             entry->path().filename().string());
+                                             name.string());
   }
   if (!failure || failure == std::errc::no_such_file_or_directory) return {};
   return unwritable(path, failure.value());
@@ -274,11 +282,12 @@ result<std::unique_ptr<data_directory>> data_directory::begin_restore(const std:
 
 result<void> data_directory::finish_restore() {
   if (auto written = mark_founded(); !written) return written;
+  if (auto removed = remove_file(join_file); !removed) return removed;
   return remove_file(restore_file);
 }
 
 result<void> data_directory::remove_file(const char* name) const {
-  if (::unlink((path_ + '/' + name).c_str()) != 0 || !sync_directory(path_)) {
+  if ((::unlink((path_ + '/' + name).c_str()) != 0 && errno != ENOENT) || !sync_directory(path_)) {
     return unwritable(path_, errno);
   }
   return {};
@@ -306,6 +315,21 @@ result<void> data_directory::finish_join(const cluster_id& cluster,
   if (auto written = write_identity(); !written) {
     identity_.cluster = cluster_id();
     first_peers_.clear();
+    return written;
+  }
+  return remove_file(join_file);
+}
+
+result<void> data_directory::found_instead(timestamp now, random_source& random) {
+  assert(is_joining());
+  // An interrupted join may have left the key and the authority of a cluster that is gone.
+  std::error_code failure;
+  fs::remove_all(path_ + '/' + certificates_folder, failure);
+  if (failure) return unwritable(path_, failure.value());
+  if (auto removed = remove_file(cluster_key_file); !removed) return removed;
+  identity_.cluster = cluster_id::make(now, random);
+  if (auto written = write_identity(); !written) {
+    identity_.cluster = cluster_id();
     return written;
   }
   return remove_file(join_file);
@@ -344,7 +368,8 @@ result<void> data_directory::check_finished(first_start how) const {
       exists(path_ + '/' + join_file)) {
     return refused("data_dir_unfinished",
                    "the node of " + path_ + " was to join a cluster and has not done so")
-        .hinting("start it with --join and --join-token again, or empty the directory");
+        .hinting("start it with --join and --join-token again, or with --peers, or empty the "
+                 "directory");
   }
   if (!exists(heartbeats_path()) && exists(salvaged_path())) {
     return refused("data_dir_unfinished",

@@ -55,6 +55,9 @@ class data_directory {
   [[nodiscard]] result<void> finish_join(const cluster_id& cluster,
                                          std::vector<known_member> members);
   static constexpr size_t known_members_max = 100;
+  /// There is no cluster to join, so the node is the first of a new one. Synced on return.
+  /// REQUIRES: is_joining(). Errors: failed_precondition `data_dir_unwritable`.
+  [[nodiscard]] result<void> found_instead(timestamp now, random_source& random);
   /// The same for a node whose data is about to be written by a restore: with a new identity, which
   /// is not on the disk before `finish_restore`, so that nobody takes a part of the data for all of
   /// it. REQUIRES (else failed_precondition `data_dir_not_empty`): the directory is missing or

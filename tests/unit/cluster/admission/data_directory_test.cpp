@@ -344,6 +344,33 @@ BOOST_AUTO_TEST_CASE(a_directory_with_a_database_but_without_its_key_is_refused)
              "data_dir_damaged");
 }
 
+BOOST_AUTO_TEST_CASE(a_new_volume_in_which_a_node_has_only_waited_takes_a_restore) {
+  std::filesystem::create_directories(path + "/lost+found");
+  BOOST_TEST(open_to_join().value()->is_joining());
+  write("local.json", "{}");
+  BOOST_TEST(data_directory::begin_restore(path, from_ms(1), random).value()->finish_restore()
+                 .has_value());
+  BOOST_TEST(!std::filesystem::exists(path + "/join.unfinished"));
+  BOOST_TEST(data_directory::begin_restore(path, from_ms(1), random).failure().reason() ==
+             "data_dir_not_empty");
+}
+
+BOOST_AUTO_TEST_CASE(a_node_that_founds_instead_of_joining_drops_what_a_join_has_left) {
+  auto directory = std::move(open_to_join().value());
+  BOOST_REQUIRE(directory->write_secret_file("cluster.key", std::string(32, 'k')).has_value());
+  BOOST_REQUIRE(directory->write_secret_file("tls/authority", "of another cluster").has_value());
+  BOOST_REQUIRE(directory->found_instead(from_ms(1), random).has_value());
+  BOOST_TEST(!std::filesystem::exists(path + "/cluster.key"));
+  BOOST_TEST(!std::filesystem::exists(path + "/tls"));
+  const auto founder = directory->identity();
+  directory.reset();
+
+  const auto again = std::move(open_to_join().value());
+  BOOST_TEST((!again->is_joining() && !again->is_founded()));
+  BOOST_TEST(again->identity().cluster == founder.cluster);
+  BOOST_TEST(again->identity().node == founder.node);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()
