@@ -124,6 +124,39 @@ shown endpoint_of(const node_config& config) {
   return std::vector{(config.*Member)->str()};
 }
 
+result<void> assign_peers(node_config& config, texts values) {
+  constexpr size_t host_bytes_max = 253;  // RFC 1035, 2.3.4
+  const auto wrong = [](std::string what) {
+    return error(errc::invalid_argument, "invalid_option", std::move(what));
+  };
+  if (values.size() > peers_max) {
+    return wrong("has " + std::to_string(values.size()) + " entries, at most " +
+                 std::to_string(peers_max) + " are allowed");
+  }
+  config.peers.clear();
+  for (const auto& typed : values) {
+    auto peer = endpoint::parse(ascii_lower(typed));
+    if (!peer) return peer.failure();
+    const auto address = ip_address::parse(peer->host);
+    const bool is_any = address && address->bytes == decltype(address->bytes){};
+    if (is_any || peer->port == 0 || peer->host.size() > host_bytes_max ||
+        has_control_characters(typed) || !is_utf8(typed)) {
+      return wrong("'" + typed + "' is no address and port that other nodes can connect to");
+    }
+    if (std::ranges::find(config.peers, *peer) != config.peers.end())
+      return wrong("has '" + typed + "' twice");
+    config.peers.push_back(*std::move(peer));
+  }
+  return {};
+}
+
+shown peers_of(const node_config& config) {
+  std::vector<std::string> values;
+  for (const auto& peer : config.peers)
+    values.push_back(peer.str());
+  return values.empty() ? shown() : values;
+}
+
 result<void> assign_http(node_config& config, texts values) {
   auto parsed = endpoint::parse(values.back());
   if (!parsed) return parsed.failure();
@@ -260,12 +293,20 @@ constexpr std::array options = {
     config_option{"zone", "NAME", "where this node is", "paris-1", false,
                   assign_text<&node_config::zone>, text_of<&node_config::zone>},
     config_option{"cluster", "HOST:PORT",
-                  "listen address for other nodes, at which they reach this one; without it nobody "
+                  "the address at which other nodes reach this one; without it or --peers nobody "
                   "can join",
                   "10.0.0.1:7400", false, assign_endpoint<&node_config::cluster>,
                   endpoint_of<&node_config::cluster>},
+    config_option{"cluster-listen", "ADDRESS:PORT",
+                  "listen address for other nodes, if it differs from --cluster, as behind NAT",
+                  "0.0.0.0:7400", false, assign_endpoint<&node_config::cluster_listen>,
+                  endpoint_of<&node_config::cluster_listen>},
+    config_option{"peers", "HOST:PORT,...",
+                  "the nodes that form the cluster, the same on each; needs "
+                  "STATUSHIVE_CLUSTER_SECRET",
+                  "node-a:7400,node-b:7400,node-c:7400", true, assign_peers, peers_of},
     config_option{"join", "HOST:PORT",
-                  "a member of the cluster to join; counts at the first start only",
+                  "a member of the cluster to join; later starts ask it where the others are",
                   "10.0.0.2:7400", false, assign_endpoint<&node_config::join>,
                   endpoint_of<&node_config::join>},
     config_option{"join-token", "TOKEN", "for --join: what statushivectl member add-token prints",
@@ -354,7 +395,8 @@ void check_cluster_address(std::vector<error>& errors, const endpoint& given) {
   errors.push_back(error(errc::invalid_argument, "invalid_option",
                          "'" + given.str() +
                              "' is also what other nodes connect to: it needs an address or a name "
-                             "of this machine and a port, for example 10.0.0.1:7400")
+                             "of this machine and a port, for example 10.0.0.1:7400; "
+                             "--cluster-listen sets another address to listen on")
                        .at("cluster"));
 }
 
@@ -372,6 +414,22 @@ void check_join(std::vector<error>& errors, const node_config& config) {
   }
   if (config.join->port == 0) wrong("join", "needs the port of a member, for example 7400");
   if (config.join == config.cluster) wrong("join", "is this node's own address");
+}
+
+void check_peers(std::vector<error>& errors, const node_config& config) {
+  const auto wrong = [&](std::string option, std::string what) {
+    errors.push_back(
+        error(errc::invalid_argument, "invalid_option", std::move(what)).at(std::move(option)));
+  };
+  if (!config.peers.empty() && config.cluster_secret.empty()) {
+    wrong("STATUSHIVE_CLUSTER_SECRET",
+          "is required with --peers, the same on each node; `statushived --write-cluster-secret "
+          "FILE` makes one for STATUSHIVE_CLUSTER_SECRET_FILE");
+  }
+  if (!config.cluster_listen) return;
+  if (!config.cluster && config.peers.empty())
+    wrong("cluster", "is required with --cluster-listen, for example --cluster 192.0.2.10:7400");
+  if (config.cluster_listen->port == 0) wrong("cluster-listen", "needs a port, for example 7400");
 }
 
 /// Secrets go there, so only by TLS or within this machine.
@@ -459,6 +517,7 @@ std::vector<error> validate(const node_config& config) {
   check_label(errors, "zone", config.zone);
   if (config.cluster) check_cluster_address(errors, *config.cluster);
   check_join(errors, config);
+  check_peers(errors, config);
   check_edge(errors, config);
   if (config.allow_target) {
     check_count(errors, "allow-target", config.allow_target->size(), allow_targets_max);

@@ -28,6 +28,7 @@ struct endpoint {
 };
 
 inline constexpr size_t trusted_proxies_max = 100;
+inline constexpr size_t peers_max = 32;
 
 /// The whole configuration of one node, from flags over environment over file. A value; read-only
 /// after start.
@@ -36,10 +37,15 @@ struct node_config {
   endpoint http{"127.0.0.1", 8080};
   std::string node_name;  ///< Empty: the host's name.
   std::string zone;
-  /// Where this node listens for other nodes, and where they reach it. Absent: nobody can join it.
+  /// Where other nodes reach this one. Absent: nobody can join it.
   std::optional<endpoint> cluster;
-  std::optional<endpoint> join;  ///< A member of the cluster that it joins at its first start.
-  std::string join_token;        ///< For that; never printed.
+  std::optional<endpoint> cluster_listen;  ///< Where it listens for them. Absent: at `cluster`.
+  /// The nodes that form the cluster: at most peers_max, each once, with hosts in lower case.
+  std::vector<endpoint> peers;
+  /// A member of the cluster: this node joins it at its first start, and asks it for the others'
+  /// addresses at later ones.
+  std::optional<endpoint> join;
+  std::string join_token;  ///< For joining; never printed.
   std::vector<std::string> reference_target;  ///< URLs that are always up.
   /// Where people and programs outside reach the API and pages, without a slash at its end; empty:
   /// each request says it.
@@ -65,6 +71,7 @@ struct node_config {
   // Only from the environment, and never printed.
   std::string admin_email = "admin@localhost";
   std::string admin_password;  ///< Empty: one is generated.
+  std::string cluster_secret;  ///< Admits nodes without a join token. Empty: none.
 
   [[nodiscard]] bool has_https() const { return !tls_cert.empty() || !acme_domain.empty(); }
 };
