@@ -1,3 +1,3 @@
-foreach(folder admission consensus control ctl link placement replication)
+foreach(folder admission consensus control ctl link peers placement replication)
   add_subdirectory(${folder})
 endforeach()

@@ -1,0 +1,1 @@
+statushive_tests(unit/cluster/peers SUITES forming_decision peer_messages LINK cluster_peers)
