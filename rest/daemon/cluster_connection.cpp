@@ -19,8 +19,10 @@
 #include "cluster/placement/shard_map.hpp"
 #include "cluster/placement/steward.hpp"
 #include "cluster/replication/replicator.hpp"
+#include "proto/vocabulary/text.hpp"
 #include "proto/vocabulary/worker.hpp"
 #include "rest/daemon/duplicate_troubles.hpp"
+#include "rest/daemon/member_peers.hpp"
 #include "storage/store/cluster/member_store.hpp"
 #include "storage/store/cluster/shard_store.hpp"
 
@@ -51,7 +53,12 @@ class cluster_connection::state {
                      const std::lock_guard lock(gate_);
                      if (admission_) admission_->ask(guest, std::move(request));
                    },
-                   [this](node_id by) { be_disowned(by); }, log_line}),
+                   [this](node_id by) { be_disowned(by); }, log_line,
+                   [this](uint64_t guest, const std::string& request, const std::string& binding) {
+                     const std::lock_guard lock(gate_);
+                     if (!peers_) return;
+                     peers_->answer(guest, request, binding, admission_ ? &*admission_ : nullptr);
+                   }}),
         questions_(self_, around_.directory.identity().incarnation, exchange_, around_.time) {
     questions_.join(exchange_);
   }
@@ -72,7 +79,8 @@ class cluster_connection::state {
     options.node = identity.node;
     options.incarnation = identity.incarnation;
     options.credentials_path = cluster::certificate_keeper::credentials_path(around_.directory);
-    options.listen = *around_.config.cluster;
+    options.listen = around_.config.cluster_listen.value_or(*around_.config.cluster);
+    if (around_.config.cluster_listen) options.advertised = around_.config.cluster;
     auto started = cluster::start_link(options, exchange_, around_.time);
     if (!started) return started.failure();
     link_ = std::move(*started);
@@ -83,12 +91,16 @@ class cluster_connection::state {
       known.push_back({one.id, one.address});
     if (!known.empty()) directory_->set_members(std::move(known));
     pulse_.emplace("link pulse", pulse, [this] { beat(); });
+    const std::lock_guard lock(gate_);
+    peers_.emplace(member_peers::parts{around_.config, identity, around_.key, *link_, around_.time,
+                                       [this] { wake(false); }});
     return {};
   }
 
   [[nodiscard]] std::string address() const {
     // The port that the system gave, under the name that others reach this node by.
     if (!link_) return {};
+    if (around_.config.cluster_listen) return around_.config.cluster->str();
     return endpoint{around_.config.cluster->host, link_->address().port}.str();
   }
 
@@ -102,12 +114,12 @@ class cluster_connection::state {
           [this] { return link_->reload_certificates(); }, log_line});
       look_after_certificate();
       const std::lock_guard lock(gate_);
-      admission_.emplace(cluster::admission::parts{control, around_.key, self_, around_.time,
-                                                   around_.random,
-                                                   [this](uint64_t guest, std::string answer) {
-                                                     link_->answer_guest(guest, std::move(answer));
-                                                   },
-                                                   log_line});
+      admission_.emplace(cluster::admission::parts{
+          control, around_.key, self_, around_.time, around_.random,
+          [this](uint64_t guest, std::string answer) {
+            link_->answer_guest(guest, std::move(answer));
+          },
+          log_line, std::bind_front(&member_peers::check_gone, &*peers_)});
     }
     look_at_members();
   }
@@ -165,6 +177,9 @@ class cluster_connection::state {
       if (peer.id == leader && !peer.duplicate_at.empty())
         own.push_back(sees_duplicate_of_leader(peer.duplicate_at));
     }
+    if (peers_) peers_->tick();
+    if (peers_ && peers.empty() && peers_->is_called_by_another_cluster())
+      own.push_back(is_wanted_by_another_cluster());
     steward_->report(std::move(own));
     log_duplicates(peers);
     if (link_) look_after_certificate();
@@ -175,6 +190,7 @@ class cluster_connection::state {
     if (control_.load()->status().leader == self_) attribute_duplicate(all, self_);
     for (const auto& peer : links()) {
       if (!peer.duplicate_at.empty()) all[peer.id].push_back(has_duplicate(peer.duplicate_at));
+      if (peer.is_displaced) all[peer.id].push_back(is_displaced());
     }
     return all;
   }
@@ -198,6 +214,7 @@ class cluster_connection::state {
   void leave() {
     if (std::exchange(has_left_, true)) return;
     if (steward_) steward_->stop();
+    if (peers_) peers_->stop();
     {
       const std::lock_guard lock(gate_);
       is_replicating_ = false;
@@ -220,6 +237,9 @@ class cluster_connection::state {
     if (!link_) return;
     out.add(questions_.counters());
     out.add(link_->counters());
+    out.add("statushive_peer_conflicts",
+            "Kinds of conflict with other nodes that /readyz warns of: secret, list or cluster.",
+            peers_->warnings().size());
     for (const auto& peer : link_->peers())
       out.add(peer, {{"peer", peer.id.str()}});
     const auto replication =
@@ -315,6 +335,12 @@ class cluster_connection::state {
     std::vector<cluster::peer_directory::member_address> known;
     for (const auto& one : **rows)
       known.push_back({one.id, one.address});
+    // A new address gets into the state only with a majority, which may need it first.
+    for (const auto& [id, address] : peers_->known_addresses()) {
+      const auto row = std::ranges::find(**rows, id, &member::id);
+      if (row != (*rows)->end() && ascii_lower(row->address) != address)
+        known.push_back({id, address});
+    }
     directory_->set_members(std::move(known));
     if (auto removed = removed_members(control_.load()->view())) {
       link_->set_removed(*std::move(removed));
@@ -399,6 +425,7 @@ class cluster_connection::state {
   std::unique_ptr<cluster::certificate_keeper> keeper_;
   std::unique_ptr<cluster::link> link_;
   std::optional<cluster::peer_directory> directory_;
+  std::optional<member_peers> peers_;
   std::optional<cluster::steward> steward_;
   std::optional<cluster::certificate_upkeep> upkeep_;
   std::optional<cluster::admission> admission_;
@@ -462,6 +489,12 @@ std::map<node_id, cluster::node_troubles> cluster_connection::troubles() const {
 }
 void cluster_connection::report_stalls(cluster::node_troubles own) {
   state_->steward_->report_stalls(std::move(own));
+}
+std::vector<std::string> cluster_connection::warnings() const {
+  return state_->peers_ ? state_->peers_->warnings() : std::vector<std::string>();
+}
+result<void> cluster_connection::reload_certificate() {
+  return state_->link_ ? state_->link_->reload_certificates() : result<void>();
 }
 void cluster_connection::hand_over() {
   state_->hand_over();

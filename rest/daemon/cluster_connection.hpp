@@ -5,6 +5,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "actors/system/monitoring.hpp"
 #include "cluster/control/control_plane.hpp"
@@ -76,6 +77,10 @@ class cluster_connection final : public cluster::control_listener {
   void report_stalls(cluster::node_troubles own);
   /// steward::troubles, and the members of which a copy calls this node. Any thread.
   [[nodiscard]] std::map<node_id, cluster::node_troubles> troubles() const;
+  /// What is wrong with peers, and does not keep this node from serving. Any thread.
+  [[nodiscard]] std::vector<std::string> warnings() const;
+  /// link::reload_certificates, on a node that listens.
+  [[nodiscard]] result<void> reload_certificate();
   /// Gives this node's shards to others, for a planned stop; waits for a few seconds at most.
   void hand_over();
   /// Takes no part any more.

@@ -61,13 +61,17 @@ std::string generate_anon_key(random_source& random) {
   return random_text(generated_anon_key_characters, random);
 }
 
+std::string node_name_of(const node_config& config) {
+  return config.node_name.empty() ? host_name() : config.node_name;
+}
+
 member own_member(const node_config& config, const cluster::node_identity& identity,
                   std::string address) {
   member self;
   self.id = identity.node;
   self.address = std::move(address);
   self.feature_level = feature_level;
-  self.name = config.node_name.empty() ? host_name() : config.node_name;
+  self.name = node_name_of(config);
   self.zone = config.zone;
   self.version = version;
   self.incarnation = identity.incarnation;

@@ -15,6 +15,9 @@ namespace statushive::rest {
 /// The file that keeps a generated administrator's password.
 inline constexpr const char* admin_password_file = "admin-password";
 
+/// --node-name, or else the host's name.
+[[nodiscard]] std::string node_name_of(const node_config& config);
+
 /// The member row that describes this node now. `address`: HOST:PORT for other nodes, or empty.
 [[nodiscard]] member own_member(const node_config& config, const cluster::node_identity& identity,
                                 std::string address);

@@ -17,6 +17,7 @@
 #include "rest/daemon/logging.hpp"
 #include "rest/daemon/node.hpp"
 #include "rest/daemon/options.hpp"
+#include "rest/daemon/peer_options.hpp"
 #include "rest/daemon/service_manager.hpp"
 #include "rest/daemon/usage.hpp"
 #include "rest/daemon/version.hpp"
@@ -36,20 +37,24 @@ enum exit_code : int {
 constexpr std::chrono::seconds tick_interval{1};
 constexpr std::chrono::seconds stop_patience{30};
 
-/// The signals that end the node; SIGUSR1 is our own word for "a part failed for good".
+/// Set by SIGHUP, on whichever thread waits for signals, and taken by the main thread.
+std::atomic<bool> is_reload_wanted{false};
+
+/// SIGHUP, and the signals that end the node; SIGUSR1 is our own word for "a part failed for good".
 sigset_t handled_signals() {
   sigset_t set;
   sigemptyset(&set);
-  for (const int signal : {SIGTERM, SIGINT, SIGUSR1})
+  for (const int signal : {SIGTERM, SIGINT, SIGHUP, SIGUSR1})
     sigaddset(&set, signal);
   return set;
 }
 
-/// Waits for one of the signals; 0 when the time is over.
+/// Waits for one of the signals; 0 when the time is over, and for SIGHUP, which it notes.
 int wait_for_signal(const sigset_t& set, std::chrono::seconds patience) {
   const timespec limit{static_cast<time_t>(patience.count()), 0};
   const int signal = ::sigtimedwait(&set, nullptr, &limit);
-  return signal > 0 ? signal : 0;
+  if (signal == SIGHUP) is_reload_wanted = true;
+  return signal > 0 && signal != SIGHUP ? signal : 0;
 }
 
 /// Every connection and every check takes a file descriptor: use what the system grants.
@@ -117,7 +122,9 @@ int fail(const error& failure) {
 result<std::unique_ptr<rest::node>> start(const node_config& config, const sigset_t& signals) {
   const signal_watch watch(signals, std::chrono::hours(24 * 365),
                            [](int) { end_at_once(stopped, "stopped while starting"); });
-  return rest::node::start(config, [pid = ::getpid()] { ::kill(pid, SIGUSR1); });
+  return rest::node::start(
+      config, [pid = ::getpid()] { ::kill(pid, SIGUSR1); },
+      [] { return is_reload_wanted.exchange(false); });
 }
 
 int serve(const node_config& config, const sigset_t& signals) {
@@ -182,6 +189,11 @@ int main(int argc, char** argv) {
   if (!asked.mistakes.empty()) {
     std::fputs(rest::mistakes_text(asked.mistakes).c_str(), stderr);
     return bad_usage;
+  }
+  if (asked.wanted == purpose::write_cluster_secret) {
+    system_random random;
+    const auto written = rest::write_cluster_secret(asked.secret_file, random);
+    return written ? stopped : fail(written.failure());
   }
   if (asked.wanted == purpose::print_config) {
     std::fputs(rest::config_text(asked.config).c_str(), stdout);

@@ -11,6 +11,7 @@
 #include "actors/checks/check_engine.hpp"
 #include "actors/gateway/gateways.hpp"
 #include "actors/gateway/identity/sign_in_code.hpp"
+#include "actors/system/cpu_limit.hpp"
 #include "actors/system/monitoring.hpp"
 #include "cluster/admission/joining.hpp"
 #include "cluster/control/control_plane.hpp"
@@ -18,6 +19,7 @@
 #include "cluster/identity/cluster_key.hpp"
 #include "cluster/identity/data_directory.hpp"
 #include "cluster/identity/local_access.hpp"
+#include "cluster/peers/forming.hpp"
 #include "proto/vocabulary/open_files.hpp"
 #include "proto/vocabulary/worker.hpp"
 #include "rest/daemon/announcement.hpp"
@@ -29,8 +31,10 @@
 #include "rest/daemon/loss_log.hpp"
 #include "rest/daemon/notifying.hpp"
 #include "rest/daemon/own_troubles.hpp"
+#include "rest/daemon/peer_options.hpp"
 #include "rest/daemon/stall_watch.hpp"
 #include "rest/daemon/version.hpp"
+#include "rest/daemon/waiting_server.hpp"
 #include "rest/handlers/api.hpp"
 #include "rest/handlers/conventions/request_limits.hpp"
 #include "rest/http/server.hpp"
@@ -87,8 +91,8 @@ class failure_box {
 /// together stands at actors::monitoring.
 class running_node final : public node {
  public:
-  running_node(const node_config& config, failed on_failure)
-      : config_(config), failure_(std::move(on_failure)) {}
+  running_node(const node_config& config, failed on_failure, reload_wanted wants_reload)
+      : config_(config), failure_(std::move(on_failure)), wants_reload_(std::move(wants_reload)) {}
   ~running_node() override { stop(); }
 
   result<void> start() {
@@ -132,6 +136,7 @@ class running_node final : public node {
     keeper_->tick();
     losses_.look(monitoring_->lost());
     if (https_) https_->tick();
+    if (wants_reload_()) reload_certificates();
   }
 
   bool is_alive() override {
@@ -162,14 +167,20 @@ class running_node final : public node {
  private:
   result<void> open_directory() {
     using first_start = cluster::data_directory::first_start;
+    const bool may_join = config_.join || !config_.peers.empty();
     auto directory =
         cluster::data_directory::open(config_.data_dir, clock_.now(), random_,
-                                      config_.join ? first_start::joins : first_start::founds);
+                                      may_join ? first_start::joins : first_start::founds);
     if (!directory) return directory.failure();
     directory_ = std::move(*directory);
-    if (directory_->is_joining()) {
-      if (auto joined = join(); !joined) return joined;
+    if (directory_->is_joining() || !directory_->first_peers().empty()) {
+      if (auto waiting = begin_waiting(); !waiting) return waiting;
     }
+    if (directory_->is_joining()) {
+      if (auto joined = forms_by_secret(config_) ? form() : join(); !joined) return joined;
+    }
+    if (!directory_->first_peers().empty())
+      waiting_->explain("it is admitted, and waits for the cluster's state", {});
     auto key = cluster::cluster_key::load_or_make(*directory_, random_);
     if (!key) return key.failure();
     key_.emplace(std::move(*key));
@@ -178,6 +189,35 @@ class running_node final : public node {
       return no_disk_space(*space_, directory_->path());
     }
     return {};
+  }
+
+  /// Probes get answers from now on, although the node has no state.
+  result<void> begin_waiting() {
+    const auto port = waiting_.emplace(config_, clock_).start();
+    if (!port) return port.failure();
+    port_ = *port;
+    return write_local_access();
+  }
+
+  result<void> form() {
+    const auto on_waiting = [this](const std::string& reason, const std::string& remedy) {
+      waiting_->explain(reason, remedy);
+      if (!wants_reload_()) return;
+      spdlog::info("SIGHUP: reading the certificates again");
+      waiting_->reload();
+    };
+    const auto self = own_member(config_, directory_->identity(), config_.cluster->str());
+    return cluster::form_cluster(*directory_,
+                                 {config_, self, clock_, random_, on_waiting,
+                                  [](const std::string& line) { spdlog::info("{}", line); },
+                                  [](const std::string& line) { spdlog::warn("{}", line); }});
+  }
+
+  void reload_certificates() {
+    spdlog::info("SIGHUP: reading the certificates again");
+    if (https_) https_->reload();
+    if (const auto loaded = cluster_->reload_certificate(); !loaded)
+      spdlog::warn("the node keeps its certificate: {}", loaded.failure().message());
   }
 
   result<void> join() {
@@ -191,6 +231,7 @@ class running_node final : public node {
     options.token = config_.join_token;
     options.self = own_member(config_, directory_->identity(), config_.cluster->str());
     options.log = [](const std::string& line) { spdlog::warn("{}", line); };
+    waiting_->explain("it is joining the cluster of " + config_.join->str(), {});
     return cluster::join_cluster(*directory_, options, clock_);
   }
 
@@ -214,6 +255,7 @@ class running_node final : public node {
     options.on_ending_certificate = [this](const auto& of, const auto& seen) {
       notifier_->note(of, seen);
     };
+    spdlog::info("CPUs that this process may use: {}", actors::usable_cpus());
     monitoring_ = std::make_unique<actors::monitoring>(std::move(options), clock_, random_);
     event_log_.emplace(std::vector<cluster::control_listener*>{&*cluster_, &monitoring_->listener(),
                                                                notifier_.get()});
@@ -400,7 +442,8 @@ class running_node final : public node {
                               .public_url = config_.public_url,
                               .metrics = [this] { return metrics_->text(); },
                               .log = hooks_.log,
-                              .dashboard = dashboard_files()};
+                              .dashboard = dashboard_files(),
+                              .warnings = [this] { return cluster_->warnings(); }};
     const auto observe = [this](http::method asked, std::string_view route, int status,
                                 std::chrono::nanoseconds took) {
       metrics_->observe(asked, route, status, took);
@@ -410,11 +453,17 @@ class running_node final : public node {
                     http::limits{.connections_of_client_max = config_.connections_per_address,
                                  .proxies = config_.trusted_proxy},
                     hooks_);
-    auto port = server_->start(config_.http);
+    const auto where = waiting_ ? endpoint{config_.http.host, port_} : config_.http;
+    waiting_.reset();
+    auto port = server_->start(where);
     if (!port) return port.failure();
     port_ = *port;
     if (auto started = https_ ? https_->start(port_) : result<void>(); !started) return started;
     spdlog::info("serving {}on {}", https_ ? "HTTPS " : "", http_address());
+    return write_local_access();
+  }
+
+  result<void> write_local_access() const {
     return cluster::local_access{"http://" + own_address().str(), local_token_}.write(*directory_);
   }
 
@@ -446,6 +495,7 @@ class running_node final : public node {
 
   const node_config config_;
   failure_box failure_;
+  const reload_wanted wants_reload_;
   system_clock clock_;
   system_random random_;
   storage::environment disk_ = storage::environment::disk();
@@ -467,6 +517,7 @@ class running_node final : public node {
   pages_in_use pages_{pages_in_use::bounds{}, clock_};
 
   std::unique_ptr<cluster::data_directory> directory_;
+  std::optional<waiting_server> waiting_;
   std::optional<cluster::cluster_key> key_;
   std::optional<storage::disk_space> space_;
   std::unique_ptr<notify::notifier> notifier_;
@@ -490,8 +541,10 @@ class running_node final : public node {
 
 }  // namespace
 
-result<std::unique_ptr<node>> node::start(const node_config& config, failed on_failure) {
-  auto started = std::make_unique<running_node>(config, std::move(on_failure));
+result<std::unique_ptr<node>> node::start(const node_config& config, failed on_failure,
+                                          reload_wanted wants_reload) {
+  auto started =
+      std::make_unique<running_node>(config, std::move(on_failure), std::move(wants_reload));
   if (auto outcome = started->start(); !outcome) return outcome.failure();
   return std::unique_ptr<node>(std::move(started));
 }

@@ -16,11 +16,15 @@ class node {
  public:
   /// Called on any thread when a part failed for good (a write, the disk): stop the node.
   using failed = std::function<void()>;
+  /// Asked on the main thread, in each tick and while the node waits for its peers: whether
+  /// somebody has wanted the certificates to be read again since the last call.
+  using reload_wanted = std::function<bool()>;
 
-  /// Serves when it returns. Errors: `data_dir_*`, `address_in_use` and others, with a sentence for
-  /// the operator.
+  /// Serves when it returns, which with --peers waits for the others without an end.
+  /// Errors: `data_dir_*`, `address_in_use` and others, with a sentence for the operator.
   [[nodiscard]] static result<std::unique_ptr<node>> start(const node_config& config,
-                                                           failed on_failure);
+                                                           failed on_failure,
+                                                           reload_wanted wants_reload);
   virtual ~node() = default;
 
   /// HOST:PORT where it listens.

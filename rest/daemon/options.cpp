@@ -11,6 +11,8 @@
 #include "cluster/certificates/join_token_text.hpp"
 #include "proto/fields/meant.hpp"
 #include "proto/vocabulary/text.hpp"
+#include "rest/daemon/founding.hpp"
+#include "rest/daemon/peer_options.hpp"
 
 namespace statushive::rest {
 namespace {
@@ -43,6 +45,7 @@ const config_option* find_by_file_key(std::string_view typed) {
 struct flags {
   source values;
   std::optional<std::string> config_file;
+  std::string secret_file;
   bool wants_help = false;
   bool wants_version = false;
   bool wants_config = false;
@@ -58,6 +61,7 @@ flags read_flags(int argc, const char* const* argv, std::vector<error>& mistakes
   app.allow_extras();
   std::string config_file;
   app.add_option("--config", config_file);
+  app.add_option("--write-cluster-secret", read.secret_file);
   app.add_flag("--help,-h", read.wants_help);
   app.add_flag("--version", read.wants_version);
   app.add_flag("--print-config", read.wants_config);
@@ -212,6 +216,12 @@ invocation read_invocation(int argc, const char* const* argv, const environment_
     return variable_or_file(name, variables, mistakes);
   };
   auto flags = read_flags(argc, argv, mistakes);
+  if (!flags.secret_file.empty() && !flags.wants_help) {
+    // Before the environment, which may name the file that is yet to be written.
+    asked.wanted = invocation::purpose::write_cluster_secret;
+    asked.secret_file = flags.secret_file;
+    return asked;
+  }
   if (flags.wants_help) asked.wanted = invocation::purpose::print_help;
   if (flags.wants_version) asked.wanted = invocation::purpose::print_version;
   if (flags.wants_config) asked.wanted = invocation::purpose::print_config;
@@ -234,8 +244,17 @@ invocation read_invocation(int argc, const char* const* argv, const environment_
   if (const auto email = environment("STATUSHIVE_ADMIN_EMAIL")) {
     asked.config.admin_email = meant_text({.name = {}, .form = text_form::email}, *email);
   }
-  if (const auto password = environment("STATUSHIVE_ADMIN_PASSWORD"))
-    asked.config.admin_password = *password;
+  if (const auto password = environment("STATUSHIVE_ADMIN_PASSWORD")) {
+    // `echo` leaves a line break, which no form can type. Spaces may be meant.
+    asked.config.admin_password = password->substr(0, password->find_last_not_of("\r\n") + 1);
+  }
+  if (const auto secret = environment("STATUSHIVE_CLUSTER_SECRET"))
+    asked.config.cluster_secret = trimmed(*secret);
+  if (!asked.config.peers.empty() && !asked.config.cluster && mistakes.empty()) {
+    const auto own = find_own_peer(asked.config.peers, node_name_of(asked.config));
+    if (own) asked.config.cluster = *own;
+    if (!own) mistakes.push_back(error(own.failure()).at("--peers"));
+  }
 
   // Nobody knows what is missing while the file cannot be read.
   const auto found_wrong = from_file ? validate(asked.config) : std::vector<error>();

@@ -17,10 +17,12 @@ struct invocation {
     print_version,
     print_config,
     print_manual,
-    print_example
+    print_example,
+    write_cluster_secret
   };
   purpose wanted = purpose::serve;
   node_config config;
+  std::string secret_file;      ///< To be written.
   std::vector<error> mistakes;  ///< All of them; each at the option or variable that it is about.
 };
 

@@ -19,6 +19,8 @@ constexpr char other_sources[] =
     "(data_dir). Flags win over the environment, which wins over the file.\n"
     "STATUSHIVE_ADMIN_EMAIL and STATUSHIVE_ADMIN_PASSWORD name the first administrator at the "
     "first start.\n"
+    "STATUSHIVE_CLUSTER_SECRET, at least 32 random characters and the same on each node, admits "
+    "the nodes of --peers.\n"
     "With _FILE behind its name, a variable names a file whose first line is the value.\n";
 
 std::vector<std::pair<std::string, std::string_view>> described_flags() {
@@ -30,6 +32,8 @@ std::vector<std::pair<std::string, std::string_view>> described_flags() {
   all.insert(all.end(), {{"--print-config", "print the whole effective configuration and exit"},
                          {"--print-example", "print a file for --config to begin with and exit"},
                          {"--print-manual", "print the page for man(1) and exit"},
+                         {"--write-cluster-secret FILE",
+                          "write a random cluster secret to FILE, unless it exists, and exit"},
                          {"--version", "print the version and exit"},
                          {"--help", "print this text and exit"}});
   return all;
@@ -57,6 +61,8 @@ std::string manual_text() {
     page.term(flag, meaning);
   page.heading("ENVIRONMENT");
   page.prose(other_sources);
+  page.heading("SIGNALS");
+  page.prose("SIGTERM and SIGINT stop the node. SIGHUP makes it read its certificates again.");
   page.heading("EXIT STATUS");
   page.prose("0 stopped, 1 failed, 2 wrong options, 3 unusable data directory, 4 could not join.");
   page.heading("FILES");

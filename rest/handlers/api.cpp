@@ -74,7 +74,7 @@ std::vector<api_route> resource_routes(const api_gateways& gateways, const api_o
   add(public_page_routes({gateways.public_pages, gateways.sessions, outside_of(options)}));
   add(link_routes(gateways.notifications));
   add(badge_routes(gateways.public_pages));
-  add(health_routes(gateways.cluster, gateways.notifications));
+  add(health_routes(gateways.cluster, gateways.notifications, options.warnings));
   add(metrics_routes(options.metrics));
   return declared;
 }

@@ -69,6 +69,8 @@ struct api_options {
   std::function<std::string()> metrics;
   api_log log;
   std::span<const dashboard_file> dashboard = {};
+  /// What /readyz names without failing: on any thread, without blocking. May be null.
+  std::function<std::vector<std::string>()> warnings = {};
 };
 
 /// The whole REST API with its documents, for http::server. What all routes have in common happens

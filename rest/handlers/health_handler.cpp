@@ -4,9 +4,24 @@
 #include "rest/json/outcome_fields.hpp"
 
 namespace statushive::rest {
+namespace {
+
+void answer_readiness(const result<void>& ready, const std::vector<std::string>& warnings,
+                      const answer& to) {
+  std::string warning;
+  for (const auto& one : warnings)
+    warning += (warning.empty() ? "" : "; ") + one;
+  if (ready) return to.send(200, readiness_text(warning));
+  if (warning.empty()) return to.fail(ready.failure());
+  const auto& why = ready.failure();
+  to.fail(error(why.code(), why.reason(), why.message() + "; " + warning).hinting(why.hint()));
+}
+
+}  // namespace
 
 std::vector<api_route> health_routes(const cluster_gateway& cluster,
-                                     const notification_gateway& notifications) {
+                                     const notification_gateway& notifications,
+                                     std::function<std::vector<std::string>()> warnings) {
   return {
       {.about = {.method = http::method::get,
                  .pattern = "/healthz",
@@ -24,12 +39,13 @@ std::vector<api_route> health_routes(const cluster_gateway& cluster,
                      "Says whether the node can serve: it knows a leader, and its disk takes "
                      "writes.",
                  .answer = answering(200, readiness_resource()),
-                 .errors = {"no_leader", "no_space", "sender_stalled", "stalled", "stopping"}},
+                 .errors = {"no_leader", "no_space", "not_joined", "sender_stalled", "stalled",
+                            "stopping"}},
        .handler =
-           [&cluster, &notifications](const api_request&, const answer& to) {
+           [&cluster, &notifications, warnings](const api_request&, const answer& to) {
              const auto ready = cluster.readiness();
-             to.with<void>(
-                 200, rendering(readiness_resource()))(ready ? notifications.readiness() : ready);
+             answer_readiness(ready ? notifications.readiness() : ready,
+                              warnings ? warnings() : std::vector<std::string>(), to);
            }},
   };
 }

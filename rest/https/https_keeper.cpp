@@ -102,6 +102,16 @@ void https_keeper::tick() {
   const auto loaded = identity_.load(all);
   // Certificate and key are not written in one moment.
   if (!loaded && std::exchange(doubted_, stamp) != stamp) return;
+  report(stamp, loaded);
+}
+
+void https_keeper::reload() {
+  const auto all = files();
+  const auto stamp = stamp_of(all);
+  report(stamp, identity_.load(all));
+}
+
+void https_keeper::report(const std::string& stamp, const result<void>& loaded) {
   loaded_ = stamp;
   if (loaded) return with_.inform("HTTPS has new certificates");
   ++failed_loads_;

@@ -45,11 +45,14 @@ class https_keeper {
   [[nodiscard]] result<void> start(uint16_t port);
   /// Once a second: takes files that have changed, if all are sound.
   void tick();
+  /// Reads the files now, changed or not, and takes them if all are sound.
+  void reload();
   /// Any thread.
   void show(figure_list& out) const;
 
  private:
   [[nodiscard]] std::vector<http::certificate_files> files() const;
+  void report(const std::string& stamp, const result<void>& loaded);
   [[nodiscard]] worker::duration renew();
   [[nodiscard]] bool pause(std::chrono::milliseconds span);
 

@@ -13,6 +13,9 @@ namespace statushive::rest {
 /// `{"status": "ok"}`, of a node that runs.
 [[nodiscard]] const resource<nothing>& liveness_resource();
 /// `{"status": "ready"}`, of a node that can serve.
-[[nodiscard]] const resource<nothing>& readiness_resource();
+/// Shows a warning.
+[[nodiscard]] const resource<std::string>& readiness_resource();
+/// Leaves an empty warning out: probes may compare the whole body.
+[[nodiscard]] std::string readiness_text(const std::string& warning);
 
 }  // namespace statushive::rest

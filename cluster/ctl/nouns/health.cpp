@@ -11,7 +11,10 @@ result<void> show_readiness(context& with) {
   const auto answer = with.api.look("/readyz");
   // Containers know only 0 and 1 (Dockerfile reference, HEALTHCHECK).
   if (!answer) return error(errc::internal, answer.failure().reason(), answer.failure().message());
-  return print_answer(with, *answer, [](const auto&) { return "ready\n"; });
+  return print_answer(with, *answer, [](const boost::json::object& ready) {
+    return ready.contains("warning") ? "ready\nwarning: " + text_of(ready, "warning") + '\n'
+                                     : "ready\n";
+  });
 }
 
 }  // namespace

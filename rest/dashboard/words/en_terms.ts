@@ -242,6 +242,7 @@ export const terms = {
     quorum_at_risk: 'Too few nodes would be left.',
     feature_level_too_low: 'All nodes must be upgraded first.',
     no_leader: 'The cluster has no leader. What you typed is kept.',
+    not_joined: 'This node is still waiting for its cluster.',
     outcome_unknown: 'The cluster did not confirm it. You can send it again.',
     no_space: 'The node’s disk is full.',
   },

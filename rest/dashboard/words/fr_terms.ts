@@ -243,6 +243,7 @@ export const terms: typeof english = {
     quorum_at_risk: 'Il resterait trop peu de nœuds.',
     feature_level_too_low: 'Tous les nœuds doivent d’abord être mis à jour.',
     no_leader: 'Le cluster n’a pas de leader. Votre saisie est conservée.',
+    not_joined: 'Ce nœud attend encore son cluster.',
     outcome_unknown: 'Le cluster n’a pas confirmé. Vous pouvez renvoyer la demande.',
     no_space: 'Le disque du nœud est plein.',
   },

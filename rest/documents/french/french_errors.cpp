@@ -108,6 +108,7 @@ constexpr auto texts = std::to_array<translation>({
     {"The node has too many large requests at once.",
      "Le nœud traite trop de grandes requêtes à la fois."},
     {"The node has too much to do at once.", "Le nœud a trop à faire à la fois."},
+    {"The node is not in a cluster yet.", "Le nœud ne fait pas encore partie d'un cluster."},
     {"A part of the node makes no progress.", "Une partie du nœud n'avance plus."},
     {"The node is stopping; another one of the cluster can answer.",
      "Le nœud s'arrête ; un autre nœud du cluster peut répondre."},

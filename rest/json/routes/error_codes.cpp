@@ -114,6 +114,7 @@ constexpr auto own_codes = std::to_array<error_code>({
     {"no_space", 503, "The node's disk is full, so nothing can be changed."},
     {"not_applied_yet", 503,
      "The node is behind the cluster or the header `X-Index`; try another node."},
+    {"not_joined", 503, "The node is not in a cluster yet."},
     {"outcome_unknown", 503,
      "The cluster did not confirm in time; whether the change was made is not known."},
     {"overloaded", 503, "The node has too many large requests at once."},

@@ -213,6 +213,7 @@ BOOST_AUTO_TEST_CASE(the_example_sets_nothing_and_each_of_its_lines_can_be_used)
   for (const auto& option : config_options()) {
     if (option.name != "join-token") text.erase(text.find('#' + file_key(option) + " = "), 1);
   }
+  environment["STATUSHIVE_CLUSTER_SECRET"] = std::string(32, 's');
   BOOST_TEST(rest::mistakes_text(read({"--config", file(text).c_str()}).mistakes) == "");
 }
 
@@ -222,6 +223,45 @@ BOOST_AUTO_TEST_CASE(the_help_names_every_option) {
   }
   BOOST_TEST((read({"--help"}).wanted == invocation::purpose::print_help));
   BOOST_TEST((read({"--version"}).wanted == invocation::purpose::print_version));
+}
+
+BOOST_AUTO_TEST_CASE(a_node_finds_its_own_entry_among_the_peers_by_its_name) {
+  const std::string secret(32, 's');
+  environment = {{"STATUSHIVE_CLUSTER_SECRET", secret + "\r\n"},
+                 {"STATUSHIVE_PEERS", " A.hive.svc:7400, b:7401,10.0.0.3:7402,\n"}};
+  const std::pair<const char*, std::string> cases[] = {{"a", "a.hive.svc:7400"},
+                                                       {"a.hive.svc", "a.hive.svc:7400"},
+                                                       {"B.example.com", "b:7401"},
+                                                       {"10.0.0.3", "10.0.0.3:7402"}};
+  for (const auto& [name, address] : cases) {
+    const auto asked = read({"--data-dir", "d", "--node-name", name});
+    BOOST_TEST(rest::mistakes_text(asked.mistakes) == "");
+    BOOST_TEST(asked.config.cluster.value_or(endpoint()).str() == address);
+    BOOST_TEST(asked.config.cluster_secret == secret);
+    BOOST_TEST(rest::config_text(asked.config).find(secret) == std::string::npos);
+  }
+  BOOST_TEST(mentions(read({"--data-dir", "d", "--node-name", "10"}), "--peers: has no entry"));
+  BOOST_TEST(read({"--data-dir", "d", "--node-name", "d", "--cluster", "d:1"}).mistakes.empty());
+}
+
+BOOST_AUTO_TEST_CASE(options_of_peers_say_what_is_wrong) {
+  const std::pair<std::vector<const char*>, std::string> cases[] = {
+      {{"--peers", "a:1"}, "STATUSHIVE_CLUSTER_SECRET: is required with --peers"},
+      {{"--peers", "a:1,b"}, "'b' is not HOST:PORT"},
+      {{"--peers", "a:1,A:1"}, "has 'A:1' twice"},
+      {{"--peers", "a:1,0.0.0.0:1"}, "'0.0.0.0:1' is no address"},
+      {{"--peers", "a:1,a:2"}, "has several entries for this node's name 'a'"},
+      {{"--cluster-listen", "0.0.0.0:1"}, "--cluster: is required with --cluster-listen"},
+      {{"--cluster", "a:1", "--cluster-listen", "0.0.0.0:0"}, "--cluster-listen: needs a port"}};
+  for (auto [arguments, mistake] : cases) {
+    arguments.insert(arguments.end(), {"--data-dir", "d", "--node-name", "a"});
+    BOOST_TEST(mentions(read(arguments), mistake), mistake);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(the_line_break_after_a_password_is_not_part_of_it) {
+  environment["STATUSHIVE_ADMIN_PASSWORD"] = " a long password \r\n";
+  BOOST_TEST(read({"--data-dir", "d"}).config.admin_password == " a long password ");
 }
 
 BOOST_AUTO_TEST_SUITE_END()
