@@ -74,6 +74,7 @@ endif()
 
 statushive_integration_test(faults/progress ${npm_run} ${npm_packages} ${CMAKE_BINARY_DIR}/tests/faults-progress
                             faults/progress.mjs)
+statushive_integration_test(faults/peers ${npm_run} ${npm_packages} ${CMAKE_BINARY_DIR}/tests/faults-peers faults/peers.mjs)
 
 # What these tests start. scripts/test.sh builds it first, and everything else while they run.
 add_custom_target(integration_programs DEPENDS integration_test statushived statushivectl write_sample_pages)
@@ -84,6 +85,7 @@ add_custom_target(integration_programs DEPENDS integration_test statushived stat
 set_tests_properties(integration/cluster_faults integration/checks/reasons PROPERTIES RUN_SERIAL ON COST 400)
 # These have deadlines or a browser, so they count for two of the four tests that two cores run at a time.
 set_tests_properties(integration/own_trouble PROPERTIES PROCESSORS 2 COST 300)
-set_tests_properties(integration/clock_steps integration/events integration/faults/progress PROPERTIES PROCESSORS 2 COST 200)
+set_tests_properties(integration/clock_steps integration/events integration/faults/peers integration/faults/progress
+                     PROPERTIES PROCESSORS 2 COST 200)
 set_tests_properties(integration/documents integration/page_samples integration/public_page_browser
                      PROPERTIES PROCESSORS 2 COST 100)
