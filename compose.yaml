@@ -15,7 +15,8 @@ services:
       STATUSHIVE_HTTP: "0.0.0.0:${STATUSHIVE_PORT:-8080}"
       STATUSHIVE_LOG_FORMAT: text
     ports: ["127.0.0.1:${STATUSHIVE_PORT:-8080}:${STATUSHIVE_PORT:-8080}"]
-    volumes: ["a:/data"]
+    # The long form, because Compose 2 takes "a:/data" for a drive of Windows.
+    volumes: [{type: volume, source: a, target: /data}]
     restart: unless-stopped
     read_only: true
     cap_drop: [ALL]

@@ -18,20 +18,21 @@ services:
     <<: *node
     command: [--node-name, a, --cluster, "a:7400"]
     ports: ["127.0.0.1:8080:8080"]
-    volumes: ["a:/data"]
+    # The long form, because Compose 2 takes "a:/data" for a drive of Windows.
+    volumes: [{type: volume, source: a, target: /data}]
   b:
     <<: *node
     profiles: [three]
     command: [--node-name, b, --cluster, "b:7400", --join, "a:7400"]
     environment: {STATUSHIVE_JOIN_TOKEN: "${TOKEN_B:-}"}
     ports: ["127.0.0.1:8081:8080"]
-    volumes: ["b:/data"]
+    volumes: [{type: volume, source: b, target: /data}]
   c:
     <<: *node
     profiles: [three]
     command: [--node-name, c, --cluster, "c:7400", --join, "a:7400"]
     environment: {STATUSHIVE_JOIN_TOKEN: "${TOKEN_C:-}"}
     ports: ["127.0.0.1:8082:8080"]
-    volumes: ["c:/data"]
+    volumes: [{type: volume, source: c, target: /data}]
 
 volumes: {a: {}, b: {}, c: {}}
