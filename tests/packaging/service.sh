@@ -1,5 +1,5 @@
 #!/bin/sh
-# The life of the package. Runs in a bare Debian 12 under systemd; started by scripts/package_test.sh.
+# The life of the package. Runs in a bare Debian under systemd; started by scripts/package_test.sh.
 set -eu
 exec >/test/log 2>&1
 trap '[ -e /test/passed ] || journalctl -u statushive -n 30' EXIT
@@ -22,6 +22,13 @@ tail -n 1 /test/security
 fed=$(systemctl show -P WatchdogTimestampMonotonic statushive)
 is_fed_again() { [ "$(systemctl show -P WatchdogTimestampMonotonic statushive)" != "$fed" ]; }
 within 5 is_fed_again
+
+echo "-- reload"
+before=$(main_pid)
+systemctl reload statushive
+sleep 1
+[ "$(main_pid)" = "$before" ]
+ctl health
 
 echo "-- a wrong configuration"
 echo 'log_level = "loud"' >>$config
