@@ -82,6 +82,9 @@ buildah run --cap-add CAP_SYS_ADMIN --volume "$work/previous:/previous" --volume
   env STATUSHIVE_PACKAGE_VERSION=0.0.1 STATUSHIVE_PACKAGE_DIR=/previous scripts/package.sh --no-build deb image >/dev/null
 try_image "$work"/previous/*-image.tar "$work/previous/image"
 diff "$work/image/contents" "$work/previous/image/contents"
+# The tag `packaging` keeps the layers that the next run can use.
+buildah rm --all >/dev/null
+buildah rmi --prune >/dev/null
 
 echo "== lintian"
 lintian --pedantic --fail-on error,warning,pedantic "$made"/*.deb
