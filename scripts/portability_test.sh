@@ -11,7 +11,7 @@ system=${1:-}
 [[ $system =~ ^(debian-13|arm64)$ ]] || { echo "usage: portability_test.sh debian-13|arm64" >&2; exit 2; }
 scripts/install_packages.sh build backport portability-test
 scripts/install_npm.sh dashboard >/dev/null
-[ -n "${STATUSHIVE_BIN_DIR:-}" ] || scripts/quickstart.sh --no-start
+[ -n "${STATUSHIVE_BIN_DIR:-}" ] || scripts/build.sh
 work=$PWD/build/portability/$system
 root=$work/root
 mkdir -p "$work"
@@ -36,14 +36,14 @@ inside() {
     cd "$0"
     mount -t proc proc proc; mount --rbind /sys sys; mount --rbind /dev dev
     pivot_root . mnt; umount -l /mnt
-    cd /statushive
+    cd /src/statushive
     exec env -i HOME=/root PATH=/usr/sbin:/usr/bin "$@"' "$root" "$@"
 }
 
 debian-13() {
   rm -rf "$root"
   mmdebstrap --quiet --variant=minbase --include=git,ca-certificates trixie "$root" "$mirror"
-  git clone --quiet . "$root/statushive"
+  git clone --quiet . "$root/src/statushive"
   # It trusts what this machine trusts, such as the certificate of a proxy.
   cp -r /usr/local/share/ca-certificates "$root/usr/local/share"
   inside update-ca-certificates >/dev/null 2>&1
@@ -61,7 +61,7 @@ debian-13() {
     rm quickstart.out
     exit $code'
   local libraries=$root/usr/lib/x86_64-linux-gnu
-  move_data "$libraries/ld-linux-x86-64.so.2" --library-path "$libraries" "$root/statushive/build/release/bin/statushived"
+  move_data "$libraries/ld-linux-x86-64.so.2" --library-path "$libraries" "$root/src/statushive/build/release/bin/statushived"
   echo "== test.sh"
   inside scripts/test.sh
 }

@@ -10,7 +10,7 @@ for name in STATUSHIVE_BIN_DIR STATUSHIVE_RELEASED_BIN_DIR; do
 done
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 released=${1:-0757685}
-[ -n "${STATUSHIVE_BIN_DIR:-}" ] || scripts/quickstart.sh --no-start
+[ -n "${STATUSHIVE_BIN_DIR:-}" ] || scripts/build.sh
 scripts/install_packages.sh upgrade-test
 command -v node >/dev/null || scripts/install_packages.sh npm
 
