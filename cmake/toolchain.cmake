@@ -20,6 +20,8 @@ if(CCACHE_PROGRAM)
   target_compile_options(statushive_flags INTERFACE $<$<COMPILE_LANG_AND_ID:CXX,GNU>:-fpch-preprocess>
                                                     "$<$<COMPILE_LANG_AND_ID:CXX,Clang>:SHELL:-Xclang -fno-pch-timestamp>")
 endif()
+# GCC then collects its garbage first at about 900 MB, which most sources do not reach (its manual, "Optimize Options").
+target_compile_options(statushive_flags INTERFACE $<$<COMPILE_LANG_AND_ID:CXX,GNU>:--param=ggc-min-heapsize=450000>)
 if(STATUSHIVE_SANITIZE)
   # -fno-sanitize=null: CAF 0.17 forms null references when it spawns a functor without arguments.
   set(sanitizers -fsanitize=address,undefined -fno-sanitize-recover=undefined -fno-sanitize=null
@@ -39,6 +41,10 @@ target_compile_options(statushive_warnings INTERFACE -Wall -Wextra -Wpedantic -W
                        # What std::stable_sort uses is deprecated, and clang does not always know that it is libstdc++ that does.
                        $<$<COMPILE_LANG_AND_ID:CXX,Clang>:-Wno-deprecated-declarations>
                        $<$<BOOL:${STATUSHIVE_WERROR}>:-Werror>)
+if(CMAKE_BUILD_TYPE STREQUAL Release AND NOT STATUSHIVE_WERROR)
+  # The tests' build judges the warnings. Here the optimiser would spend time on finding false ones.
+  set_property(TARGET statushive_warnings PROPERTY INTERFACE_COMPILE_OPTIONS -w)
+endif()
 
 # The standard headers that nearly every source reads, precompiled once: half of what a small source costs.
 set(STATUSHIVE_STANDARD_HEADERS
