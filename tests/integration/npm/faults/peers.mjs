@@ -32,6 +32,7 @@ class Node {
   }
 
   start(options, key = secret) {
+    this.process?.kill('SIGKILL');  // Left by a test that has failed.
     this.process = spawn(program, ['--data-dir', this.data, '--http', `127.0.0.1:${this.http}`, '--node-name', this.name, ...options],
                          {env: {...process.env, STATUSHIVE_CLUSTER_SECRET: key}, stdio: ['ignore', 'ignore', 'pipe']});
     this.process.stderr.on('data', (text) => { this.log += text; });
@@ -176,7 +177,7 @@ describe('peers', {concurrency: 3}, () => {
       d.start(peers([a, b, c, d]));
       await oneCluster([a, b, c, d]);
       await a.says(/^200 .*"warning":"the peer list differs/);
-      assert.match(a.log, new RegExp(`${d.address} has the cluster secret, but its peer list differs`));
+      await a.logs(new RegExp(`${d.address} has the cluster secret, but its peer list differs`));
       assert.match((await ctl(a, ['health', '--local'])).output, /^ready\nwarning: the peer list differs/);
     });
   }));
@@ -235,7 +236,7 @@ describe('peers', {concurrency: 3}, () => {
     await t.test('names a short secret, founds nothing, and reloads its certificate while it waits', async () => {
       a.start([...peers([a]), ...pairFor(rig, 'hive')], 'short');
       await a.says(/^503 .*secret is too short/);
-      assert.match(a.log, /at least 32 characters/);
+      await a.logs(/at least 32 characters/);
       const serial = async () => (await ask(a.http, '/healthz', {ca: trustOf(rig), servername: 'hive.test'})).certificate.fingerprint256;
       const before = await serial();
       pairFor(rig, 'hive');
