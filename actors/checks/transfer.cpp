@@ -154,8 +154,12 @@ void transfer::set_way(const transfer_spec& spec) {
     proxy.append(spec.proxy_scheme)
         .append("://" + in_url_form(spec.addresses.back()) + ':' + std::to_string(spec.port));
   curl_easy_setopt(easy, CURLOPT_PROXY, proxy.c_str());
-  curl_easy_setopt(easy, CURLOPT_PROXYUSERPWD,
-                   spec.proxy_login.empty() ? nullptr : std::string(spec.proxy_login).c_str());
+  // The handle has served other monitors, and in libcurl 8.14 a null CURLOPT_PROXYUSERPWD keeps
+  // their login (curl, commit 88c7e16cce).
+  curl_easy_setopt(easy, CURLOPT_PROXYUSERNAME, nullptr);
+  curl_easy_setopt(easy, CURLOPT_PROXYPASSWORD, nullptr);
+  if (!spec.proxy_login.empty())
+    curl_easy_setopt(easy, CURLOPT_PROXYUSERPWD, std::string(spec.proxy_login).c_str());
 }
 
 bool transfer::set_addresses(const transfer_spec& spec, const std::string& pin_name,
