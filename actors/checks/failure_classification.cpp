@@ -162,6 +162,10 @@ std::optional<failure> failure_of(const transfer_facts& facts, const failure_con
     case CURLE_OUT_OF_MEMORY:  // Also said of a header that is longer than libcurl's limit.
       if (facts.is_answered) return headers_failure(context);
       return failure_for(overloaded);
+#if LIBCURL_VERSION_NUM >= 0x080600
+    case CURLE_TOO_LARGE:  // Newer versions say this of too long or too many headers.
+      return facts.is_requested ? headers_failure(context) : unclassified(facts);
+#endif
     default: return unclassified(facts);
   }
 }
