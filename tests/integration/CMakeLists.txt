@@ -39,7 +39,7 @@ set_tests_properties(integration/cluster_faults integration/own_trouble PROPERTI
 statushive_integration_test(documents ${npm_run} ${npm_packages} ${CMAKE_BINARY_DIR}/tests/documents)
 statushive_integration_test(page_samples ${npm_run} ${npm_packages} ${CMAKE_BINARY_DIR}/tests/status-pages status-pages)
 set_tests_properties(integration/documents integration/page_samples PROPERTIES TIMEOUT 900)
-statushive_has_repeats(integration/documents)
+statushive_has_repeats(integration/documents integration/page_samples)
 set_property(TEST integration/page_samples APPEND PROPERTY
              ENVIRONMENT STATUSHIVE_SAMPLE_PAGES=$<TARGET_FILE:write_sample_pages>)
 

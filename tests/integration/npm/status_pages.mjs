@@ -5,7 +5,7 @@ import fs from 'node:fs';
 import http from 'node:http';
 import path from 'node:path';
 
-import {findOverflow, judge, keepPicture, launch, watch} from './browser.mjs';
+import {findOverflow, judge, keepPicture, launch, wantsRepeats, watch} from './browser.mjs';
 
 const output = path.resolve(process.argv[2] ?? 'output');
 const samples = path.join(output, 'samples');
@@ -62,7 +62,7 @@ class SampleServer {
   }
 }
 
-async function look(browser, {base}, name, scheme, width) {
+async function look(browser, {base}, name, scheme, width, isJudged) {
   const page = await browser.newPage(
       {viewport: {width, height: 900}, colorScheme: scheme, reducedMotion: 'reduce'});
   const complaints = watch(page, base);
@@ -72,7 +72,7 @@ async function look(browser, {base}, name, scheme, width) {
     await page.evaluate(
         () => document.querySelectorAll('details').forEach((one) => { one.open = true; }));
   }
-  complaints.push(...await findOverflow(page), ...await judge(page));
+  complaints.push(...await findOverflow(page), ...isJudged ? await judge(page) : []);
   await page.close();
   return complaints.map((one) => `${name}-${scheme}-${width}: ${one}`);
 }
@@ -120,9 +120,11 @@ const server = await new SampleServer().start();
 const browser = await launch();
 const complaints = [];
 try {
-  for (const name of names) {
-    for (const [scheme, width] of [['light', 320], ['dark', 1400]]) {
-      complaints.push(...await look(browser, server, name, scheme, width));
+  for (const [number, name] of names.entries()) {
+    for (const [view, [scheme, width]] of [['light', 320], ['dark', 1400]].entries()) {
+      // Judging takes seconds, so the samples take turns with the views.
+      const isJudged = wantsRepeats || name === 'one-down' || number % 2 === view;
+      complaints.push(...await look(browser, server, name, scheme, width, isJudged));
     }
   }
   complaints.push(...await readWithoutScript(browser, server), ...await follow(browser, server));
