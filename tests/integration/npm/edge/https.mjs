@@ -67,7 +67,8 @@ test('a node with certificates', (t) => Rig.play(async (rig) => {
     const {stdout} = await promisify(execFile)('sslscan', ['--xml=-', `127.0.0.1:${port}`]);
     const all = (pattern) => [...stdout.matchAll(pattern)].map(([, found]) => found);
     assert.deepEqual(all(/<protocol type="\w+" version="([\d.]+)" enabled="1"/g), ['1.2', '1.3']);
-    assert.deepEqual(new Set(all(/<(?:cipher|group) .*strength="(\w+)"/g)), new Set(['strong', 'acceptable']));
+    // Debian 12's sslscan calls some of them acceptable that Debian 13's calls strong.
+    assert.deepEqual(new Set(all(/<(?:cipher|group) .*strength="(\w+)"/g).filter((one) => one !== 'acceptable')), new Set(['strong']));
     assert.deepEqual(all(/<cipher .* cipher="([^"]+)"/g).filter((one) => !/^(TLS_|ECDHE).*(GCM|POLY1305)/.test(one)), []);
     assert.doesNotMatch(stdout, /vulnerable="1"|<compression supported="1"|<renegotiation supported="1" secure="0"/);
   });
