@@ -32,7 +32,7 @@ finish() {
 run_tests() {
   local code=0
   scripts/offline.sh ctest --preset dev -j "$jobs" "$@" || code=$?
-  mapfile -t -O "${#skipped[@]}" skipped < <(grep -a '^SKIPPED: ' build/dev/Testing/Temporary/LastTest.log)
+  mapfile -t -O "${#skipped[@]}" skipped < <(grep -ao 'SKIPPED: [[:print:]]*' build/dev/Testing/Temporary/LastTest.log)
   return "$code"
 }
 jobs=$((2 * $(nproc)))
