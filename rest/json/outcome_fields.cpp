@@ -37,7 +37,7 @@ constexpr resource_field<std::string, nothing> readiness_table[] = {
 constexpr resource<nothing> deletions(deletion_table);
 constexpr resource<nothing> health(health_table);
 constexpr resource<std::string> readiness(readiness_table);
-constexpr resource<std::string> plain_readiness(std::span(readiness_table).first(1));
+constexpr resource<std::string> plain_readiness{std::span(readiness_table).first(1)};
 
 }  // namespace
 
