@@ -25,6 +25,7 @@ rocksdb::DBOptions database_options(const environment& env,
   options.create_if_missing = true;
   options.create_missing_column_families = true;
   options.paranoid_checks = true;
+  options.fail_if_options_file_error = false;  // As for heartbeats: table_options.cpp.
   // Behind the last fsync a crash may leave a hole with later bytes behind it; nothing there was
   // acknowledged.
   options.wal_recovery_mode = rocksdb::WALRecoveryMode::kPointInTimeRecovery;

@@ -93,6 +93,9 @@ rocksdb::DBOptions database_options(const environment& env,
   // more (facebook/rocksdb#10892, mended in 7.10). Opened without it, such a one is whole again.
   db.track_and_verify_wals_in_manifest = false;
   db.paranoid_checks = true;
+  // Nothing reads the options file. Since RocksDB 8.8 (its HISTORY.md), failing to write it would
+  // fail the creation of a column family that exists all the same.
+  db.fail_if_options_file_error = false;
   // Else a killed process loses what sits in RocksDB's own buffer.
   db.manual_wal_flush = false;
   // Flushes must not starve the fsyncs of commits, which are on the same disk; but nobody commits

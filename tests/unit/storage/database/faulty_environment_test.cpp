@@ -210,6 +210,7 @@ class family_workload {
     rocksdb::Options options;
     options.env = env;
     options.create_if_missing = true;
+    options.fail_if_options_file_error = false;  // As both databases have it.
     options.write_buffer_size = 16 << 10;
     options.level0_file_num_compaction_trigger = 2;
     options.wal_recovery_mode = rocksdb::WALRecoveryMode::kPointInTimeRecovery;
