@@ -1,6 +1,7 @@
 #include "cluster/fetch/http_client.hpp"
 
 #include <array>
+#include <charconv>
 #include <cstdlib>
 
 #include <curl/curl.h>
@@ -101,6 +102,19 @@ std::map<std::string, std::string> answered_headers(CURL* curl) {
   return all;
 }
 
+/// In seconds. Newer versions of libcurl cut the wait to six hours (lib/http.c), so libcurl is asked
+/// only about a date.
+curl_off_t retry_after_of(CURL* curl) {
+  curl_off_t seconds = 0;
+  curl_header* header = nullptr;
+  if (curl_easy_header(curl, "Retry-After", 0, CURLH_HEADER, -1, &header) != CURLHE_OK) return 0;
+  const std::string_view text = header->value;
+  const auto* const end = text.data() + text.size();
+  if (std::from_chars(text.data(), end, seconds).ptr != end)
+    curl_easy_getinfo(curl, CURLINFO_RETRY_AFTER, &seconds);
+  return seconds;
+}
+
 /// A wait that somebody would keep to; libcurl has 0 for none.
 std::optional<std::chrono::seconds> sane_wait(curl_off_t seconds) {
   if (seconds <= 0 || seconds > std::chrono::seconds(std::chrono::days(1)).count()) return {};
@@ -150,10 +164,8 @@ class curl_client final : public http_client {
     if (is_doubtful && !has_marked_end(curl_.get(), status)) {
       return broken(request, "whether it brought the whole answer cannot be told");
     }
-    curl_off_t wait = 0;
-    curl_easy_getinfo(curl_.get(), CURLINFO_RETRY_AFTER, &wait);
-    return http_answer{static_cast<int>(status), std::move(under_way.body), sane_wait(wait),
-                       answered_headers(curl_.get())};
+    return http_answer{static_cast<int>(status), std::move(under_way.body),
+                       sane_wait(retry_after_of(curl_.get())), answered_headers(curl_.get())};
   }
 
  private:
