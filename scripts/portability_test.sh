@@ -83,7 +83,7 @@ arm64() {
   fi
   echo "== building for arm64"
   export STATUSHIVE_SYSROOT=$root
-  cmake --preset release -B "$work/build" --toolchain cmake/aarch64.cmake >/dev/null
+  cmake --preset release -B "$work/build" --toolchain cmake/aarch64.cmake --no-warn-unused-cli >/dev/null
   cmake --build "$work/build" --target statushived >"$work/build.log" || { tail -n 20 "$work/build.log"; exit 1; }
   move_data qemu-aarch64 -p 16384 -L "$root" "$work/build/bin/statushived"
 }
