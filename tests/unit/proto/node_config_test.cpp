@@ -89,7 +89,14 @@ BOOST_AUTO_TEST_CASE(every_option_takes_its_own_example_and_shows_it_again) {
     BOOST_TEST_CONTEXT(option.name) {
       node_config config;
       config.oidc.issuer = "https://id.example.org";  // Without one its options are not shown.
-      const std::vector<std::string> example{std::string(option.example)};
+      std::vector<std::string> example(1);
+      for (const char letter : option.example) {
+        if (letter == ',' && option.is_repeatable) {
+          example.emplace_back();
+        } else {
+          example.back() += letter;
+        }
+      }
       BOOST_TEST(option.assign(config, example).has_value());
       const bool is_secret = option.name == "join-token" || option.name == "watchdog-url" ||
                              option.name == "oidc-client-secret";
