@@ -55,7 +55,7 @@ debian-13() {
     quickstart=$!
     until address=$(grep -Po "StatusHive runs on \Khttp://\S+" quickstart.out); do kill -0 $quickstart; sleep 1; done
     code=0
-    curl --fail --silent --show-error "$address/readyz" --output /dev/null "$address/" || code=$?
+    curl --fail --silent --show-error --header "Accept: text/html" "$address/readyz" "$address/" >/dev/null || code=$?
     kill -TERM $quickstart
     wait $quickstart
     rm quickstart.out
