@@ -248,6 +248,7 @@ class http_exchange final : exchange {
     set(CURLOPT_CONNECTTIMEOUT, 10L);  // With TLS.
     set(CURLOPT_TIMEOUT_MS, static_cast<long>(patience.count()));
     // As for checks: see actors/checks/transfer.cpp.
+    // NOLINTNEXTLINE(readability-redundant-casting): an enum in libcurl 7.88, a long in 8.14.
     set(CURLOPT_HTTP_VERSION, static_cast<long>(CURL_HTTP_VERSION_1_1));
     set(CURLOPT_USERAGENT, "StatusHive/" STATUSHIVE_VERSION);
     set(CURLOPT_HTTPHEADER, list_);
@@ -311,6 +312,7 @@ class mail_exchange final : exchange {
     unsent_ = content;
     list_ = curl_slist_append(list_, to.c_str());
     set(CURLOPT_PROTOCOLS_STR, "smtp,smtps");
+    // NOLINTNEXTLINE(readability-redundant-casting): an enum in libcurl 7.88, a long in 8.14.
     set(CURLOPT_USE_SSL, static_cast<long>(server.needs_tls ? CURLUSESSL_ALL : CURLUSESSL_NONE));
     set(CURLOPT_MAIL_FROM, server.from.c_str());
     set(CURLOPT_MAIL_RCPT, list_);
